@@ -5,7 +5,9 @@
     Says what is broken in a Docker stack, why, and what repairs it. The first word is FAULTY,
     RECOVERED, HEALTHY or UNKNOWN. It has the lines of the project's files that the error names, and
     what changed since the stack last worked. Where no cause is confirmed, it adds the briefing:
-    the error whole, the code that it leads to, and how the service is built and started. Call this first.
+    the error whole, the code that it leads to, and how the service is built and started. Call this
+    first, and again after your own edit: it then says whether the edit is deployed, and whether the
+    failed work has recovered, still fails, or has to be tried.
   parameters:
     - &target
       name: target

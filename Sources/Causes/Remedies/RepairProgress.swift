@@ -43,7 +43,7 @@ package struct RepairProgress {
   private var startedAfter = 0.0
 
   /// The minimum healthy time, since a crash loop looks healthy between crashes.
-  private static let minHealthySeconds = 6.0
+  package static let minHealthySeconds: Double = 6.0
   /// The minimum failing time, since clients fail briefly after their server is recreated.
   private static let minFailingSeconds = 30.0
   /// For so long after a start, an error may stem from the repair's own restart.

@@ -19,6 +19,8 @@ package struct StateItem {
   /// The name and the folder of its project, as far as they are known.
   package var owners: Set<String>
   package var retention: Retention = .deletable
+  /// Removes what the files hold on to elsewhere.
+  package var release: () -> Void = {}
 
   package init(_ title: String, paths: [String], owners: Set<String> = []) {
     (self.title, self.paths, self.owners) = (title, paths, owners)
@@ -26,6 +28,7 @@ package struct StateItem {
 
   /// Returns the first path that cannot be deleted.
   package func delete() -> String? {
+    release()
     for path in paths { try? FileManager.default.removeItem(atPath: path) }
     return paths.first { FileSystem.kind(of: $0) != nil }
   }
@@ -34,6 +37,7 @@ package struct StateItem {
 extension StateFolder {
   private static let titles = [
     "good/own-edits": "hashes of the lines that repairs have written",
+    "image-times": "the build times of images that repairs have tagged",
     "logins": "the logins of --exec that servers have refused",
     "notified": "the sent and unsent messages of watch --notify",
   ]

@@ -11,6 +11,24 @@ extension FixDiagnosis {
     assessment.services.first { $0.name == service }
   }
 
+  func container(of service: String) -> ContainerInspection? {
+    containers.first { container in container.service == service && !container.isOneOff }
+  }
+
+  func check(of service: String) -> ContainerCheck? {
+    let name = container(of: service)?.name
+    return checks.first { check in check.container == name }
+  }
+
+  /// Whether a service has a listening socket; nil if its sockets could not be read.
+  func listens(_ service: String) -> Bool? {
+    check(of: service)?.listeners.map { sockets in !sockets.isEmpty }
+  }
+
+  func lastRequest(_ route: String, of service: String) -> RecentRequest? {
+    requests.first { request in request.service == service && request.route == route }
+  }
+
   func services(where holds: (ServiceStatus) -> Bool) -> Set<String> {
     Set(assessment.services.filter(holds).map(\.name))
   }
@@ -47,8 +65,7 @@ extension FixDiagnosis {
   /// Whether the services of an earlier incident are well, or at least its root runs again.
   func hasEnded(incidentOf root: String, in before: FixDiagnosis) -> Bool {
     let judged = before.running.contains(root) ? before.members(ofIncident: root) : [root]
-    return before.troubled.contains(root) && work(of: root) != nil
-      && troubled.isDisjoint(with: judged)
+    return before.troubled.contains(root) && troubled.isDisjoint(with: judged)
   }
 
   /// The last answers of a service since its incident began.

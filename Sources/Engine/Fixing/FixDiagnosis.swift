@@ -54,8 +54,7 @@ package struct FixDiagnosis {
     let silent = Set(checks.filter { $0.listeners?.isEmpty == true }.map(\.container))
     return Set(
       containers.filter { container in
-        silent.contains(container.name)
-          && container.publishedPorts.contains { $0.containerPort.hasSuffix("/tcp") }
+        silent.contains(container.name) && container.publishesTCP
       }.map(\.service))
   }
 
@@ -91,23 +90,6 @@ package struct FixDiagnosis {
   /// The services that fail, or wait for one that does.
   package var troubled: Set<String> {
     services { ![.healthy, .recovered, .completed].contains($0.state) }
-  }
-
-  /// A sentence on how a service without a fault shows that it works; nil if it is merely silent.
-  package func work(of service: String) -> String? {
-    guard let container = containers.first(where: { $0.service == service }) else { return nil }
-    // The engine notes a start when the program has already written.
-    let hasLogged =
-      container.state.started.flatMap { lastRecords[service]?.seconds(since: $0) } ?? -.infinity
-      > -2
-    if status(of: service)?.state == .completed { return "\(service) exited with code 0." }
-    guard container.state.status == "running" else { return nil }
-    if container.state.health?.status == "healthy" { return "\(service) passes its health check." }
-    if checks.contains(where: { $0.container == container.name && $0.listeners?.isEmpty == false })
-    {
-      return "\(service) accepts connections."
-    }
-    return hasLogged ? "\(service) runs, and its new log lines show no fault." : nil
   }
 
   /// The uptime after which a container that has been restarted counts as running.

@@ -45,6 +45,7 @@ struct Surroundings {
           .init("\(name) reads \(file.path) too, and gets the edit at its next start."))
       }
     }
+    concerns += BuildReach(site, others: others).concerns(about: remedy)
     let loading = remedy.started.union(remedy.operations.filter(\.reloads).map(\.service.service))
     for container in site.containers where loading.contains(container.service) {
       let newer = newerOutsideFiles(of: container)

@@ -62,6 +62,7 @@ package struct TriageRun {
     /// The containers that `docker inspect` describes.
     package var containers: [ContainerInspection] = []
     package var planned: ComposeInvocation?
+    @Indirect package var workspace: Workspace? = nil
     /// Whether the files are those of the folder in which a log was read.
     package var hasLocalFiles: Bool = false
     /// Plans the edits of other authors; nil where nothing is broken, or no settings are known.
@@ -99,6 +100,7 @@ package struct TriageRun {
       .outcome(of: evidence, pass, product: product, novelty: novelty)
     (outcome.containers, outcome.checks) = (inspections, evidence.engine.checks.values)
     outcome.planned = evidence.workspace?.planned
+    outcome.workspace = evidence.workspace
     outcome.hasLocalFiles = evidence.workspace?.isOfSavedLog == true
     // A period without lines is no mistake if an incident is remembered from it.
     outcome.error =

@@ -126,6 +126,7 @@ class Project:
 
     def __exit__(self, *_: object) -> None:
         shell(f"docker compose -p {self.name} down -v -t 1 --remove-orphans", cwd=self.root)
+        shell(f"docker images --format 'logtriage-kept:{{{{.Tag}}}}' 'logtriage-kept:{self.name}-*' | xargs -r docker rmi")
         shutil.rmtree(self.root, ignore_errors=True)
 
     def run(self, command: str, status: int = 0, timeout: float = 0) -> str:

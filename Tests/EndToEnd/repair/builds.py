@@ -64,11 +64,45 @@ def second_failure() -> None:
         assert (project.folder / "Dockerfile").read_text() == before
 
 
+NOTES = """import http.server as h, money, traceback
+class Page(h.BaseHTTPRequestHandler):
+    def do_GET(self):
+        status = 200
+        try:
+            if self.path == "/notes": open("/app/data/visits.txt", "a").close()
+        except OSError:
+            traceback.print_exc()
+            status = 500
+        self.send_response(status)
+        self.end_headers()
+h.HTTPServer(("", 8000), Page).serve_forever()
+"""
+
+
+def unfinished_draft() -> None:
+    """The question names a draft that the build takes in, and the rollback returns to the image without it."""
+    steps = "COPY src /app\nRUN useradd app && mkdir /app/data\nUSER app"
+    visit = "docker compose exec -T api curl -fsS localhost:8000/notes localhost:8000/other"
+    with made("draft", steps) as project:
+        (project.folder / "src/server.py").write_text(NOTES)
+        project.run("touch src/money.py && docker compose up -d --build")
+        project.run(f"{visit}; $LT | grep -e --apply", timeout=120)
+        project.run("echo 'import taxes' > src/money.py")
+        draft = "saved since the last one: src/money.py."
+        said = " ".join(project.run(AGREE + " --timeout 20").split())
+        expect(said, draft, "NOT REPAIRED", "Running as before: api.")
+        project.run(visit, timeout=60)
+        assert project.name not in project.run("docker images --format '{{.Tag}}' logtriage-kept")
+        project.run(f"{visit}; $LT fix | tr -s '# \\n' ' ' | grep -F '{draft}'", timeout=60)
+
+
 def refused_file() -> None:
-    """Compose's refusal finds the project, and its edit lets the project start."""
+    """Compose's refusal finds the project, and its edit lets the project start under the name that the shell gives."""
     with made("refused-file", "COPY src /app", COMPOSE + "    volumes: [files:/files]\n") as project:
         expect(project.run("docker compose up 2>&1 | $LT", status=1), "Compose refuses", "+  files:")
+        project.name = project.environment["COMPOSE_PROJECT_NAME"] = project.name + "-named"
         expect(project.run(AGREE), REPAIRED)
+        assert project.run("docker compose ps -q")
 
 
 def long_pipe() -> None:
@@ -82,5 +116,5 @@ def long_pipe() -> None:
 
 if __name__ == "__main__":
     require_images()
-    CASES = [wrong_path, missing_source, failed_run, second_failure, refused_file, long_pipe]
+    CASES = [wrong_path, missing_source, failed_run, second_failure, unfinished_draft, refused_file, long_pipe]
     sys.exit(run_cases({case.__name__: case for case in CASES}, sys.argv[2:], at_once=2))

@@ -331,6 +331,7 @@ def untried_route() -> None:
         project.run("docker compose exec -T visitor curl -s proxy/checkout")
         said = project.run(APPLY, status=3)
         assert "GET /checkout" in said.partition("NOT SHOWN YET")[2], said
+        assert "Not tried again: GET /checkout" in project.run("$LT --wait 20s || true")
 
 
 def unopened_port() -> None:

@@ -143,6 +143,7 @@ package struct ProjectChoice: Equatable, Sendable {
   }
 
   private func defaultName(_ environment: [String: String]) -> String {
+    if let name = environment["COMPOSE_PROJECT_NAME"], !name.isEmpty { return name }
     let (project, variable) = (project(environment), "COMPOSE_PROJECT_NAME=")
     let lines = project.environmentFiles.compactMap(reader(environment)).flatMap {
       String(decoding: $0, as: UTF8.self).split(whereSeparator: \.isNewline)

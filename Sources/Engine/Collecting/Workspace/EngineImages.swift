@@ -7,12 +7,14 @@ import Live
 struct EngineImages {
   private let listing: Background<[Substring]?>
   private let details: Background<[Substring]?>
+  private let buildTimes: BuildTimes
 
   /// The engine adds up the size of each image for its list, which takes long on a busy machine.
   private static let listingSeconds: Double = 30
 
   /// Starts the requests.
   init(_ source: LiveEvidence, of containers: [ContainerInspection]) {
+    buildTimes = BuildTimes(source.environment)
     listing = Background {
       let request = ["images", "--no-trunc", "--format", "{{.Repository}}:{{.Tag}} {{.ID}}"]
       return source.lines(request, seconds: Self.listingSeconds)
@@ -20,8 +22,7 @@ struct EngineImages {
     let ids = containers.map { Self.bareID($0.imageID[...]) }.distinct()
       .filter { !$0.isEmpty && $0.allSatisfy(\.isHexDigit) }
     let names = containers.filter { $0.manifestDigest != nil }.map(\.image).distinct()
-    let format = "{{.Id}} {{json .Created}} {{json .Metadata}}"
-    let request = ["image", "inspect", "--format", format, "--"] + ids + names
+    let request = ["image", "inspect", "--format", ImageStamp.format, "--"] + ids + names
     // `image inspect` fails if one image is gone, and still describes the others.
     details = Background { ids.isEmpty ? nil : source.lines(request, mayFail: true) }
   }
@@ -36,9 +37,8 @@ struct EngineImages {
 
   /// When each image of a container was last built or tagged, by id; a cached build only tags it.
   var times: [String: Timestamp] {
-    (details.value ?? []).reduce(into: [:]) { times, row in
-      times[Self.bareID(row.prefix { $0 != " " })] =
-        row.split(separator: "\"").compactMap { Timestamp(rfc3339: String($0)) }.max()
+    (details.value ?? []).map(ImageStamp.init).reduce(into: [:]) { times, stamp in
+      times[stamp.id] = buildTimes.time(of: stamp)
     }
   }
 

@@ -63,8 +63,6 @@ extension FixDiagnosis {
   /// The sentences that say what consent a remedy needs.
   package func warnings(about remedy: Remedy) -> [String] {
     remedy.effect.concerns.map(\.text) + [remedy.effect.warning].compactMap { $0 }
-      + (remedy.operations.contains(where: \.builds)
-        ? ["A build also takes in all else that has changed since the last one."] : [])
       + disturbed(by: remedy).map {
         "It \(remedy.ended.contains($0) ? "interrupts" : "reloads") \($0), which still serves, for a change that is only suspected."
       }

@@ -1,27 +1,62 @@
+import Collecting
 import Diagnosis
 import Findings
 import Remedies
 import StackModel
 
-/// The part of a repair that changes files and containers, forward and back.
+/// The part of a repair that changes files and containers.
 extension RepairEngine {
   /// How an attempt has ended, with the diagnosis of a next fault.
   typealias Verdict = (end: RepairResult, fresh: FixDiagnosis?)
 
   /// Records an attempt, carries it out and judges it; it stays open.
   func attempt(_ remedy: Remedy) throws(FixFailure) -> Verdict {
-    let activation = remedy.activation(without: jobs(of: remedy)).operations
-    let entry = FixJournal.Entry(
+    var entry = FixJournal.Entry(
       project: site.name, folder: site.folder, files: try files(of: remedy),
-      commands: (ContainerOperation.calls(of: activation, isAbsolute: true) ?? []).map(site.line),
       title: redacted(remedy.title), session: session,
-      changesImage: remedy.changes.contains { $0.path == "image" }, isFinal: remedy.isFinal,
-      targets: activation.filter(\.endsProcess).map(FixJournal.Entry.Target.init))
-    open.append(Attempt(remedy: remedy, record: try journal.begin(entry)))
+      changesImage: remedy.changes.contains { $0.path == "image" }, isFinal: remedy.isFinal)
+    noteCommands(of: remedy, in: &entry)
+    let proof = RepairProof(of: remedy, before: diagnosis)
+    open.append(Attempt(remedy: remedy, record: try journal.begin(entry), proof: proof))
+    keepImages(replacedBy: remedy)
+    let verdict = try carryOut(remedy.plan, of: remedy)
+    guard verdict.end.outcome == .notRepaired else { return verdict }
+    return try restartAfterReload(remedy) ?? verdict
+  }
+
+  /// Notes how the files are brought into effect, with the edit and after `--undo`.
+  func noteCommands(of remedy: Remedy, in entry: inout FixJournal.Entry) {
+    func lines(_ remedy: Remedy) -> [String] {
+      (ContainerOperation.calls(of: remedy.operations, isAbsolute: true) ?? []).map(site.line)
+    }
+    let activation = remedy.activation(without: jobs(of: remedy))
+    entry.commands = lines(activation)
+    entry.commandsWithoutBuild = lines(activation.withoutBuilds)
+    entry.targets = activation.operations.filter(\.endsProcess).map(FixJournal.Entry.Target.init)
+  }
+
+  /// Tags the images that run, since the engine may delete one whose name a build takes.
+  private func keepImages(replacedBy remedy: Remedy) {
+    guard !remedy.built.isEmpty, !remedy.files.isEmpty else { return }
+    let images = journal.images.keep(imagesOf: remedy.built, in: site.name)
+    for case (let name, let tag?) in images.map({ image in (image.name, image.tag) }) {
+      user.show(redacted("kept the image \(name) as \(tag)"))
+    }
+    journal.update(&open[open.count - 1].record) { entry in entry.keep(images) }
+  }
+
+  private func noteBuiltImages() {
+    guard var images = open.last?.record.entry.images else { return }
+    for index in images.indices { images[index].successor = journal.images.id(of: images[index].name) }
+    journal.update(&open[open.count - 1].record) { entry in entry.images = images }
+  }
+
+  /// Runs operations of the newest attempt, and judges it.
+  func carryOut(_ plan: [RepairOperation], of remedy: Remedy) throws(FixFailure) -> Verdict {
     let again = remedy.isFinal ? diagnosis.command(applying: remedy, by: command) : nil
     var place: [String] = []
     var check: OperationResult?
-    for operation in remedy.plan where !site.isInterrupted {
+    for operation in plan where !site.isInterrupted {
       switch operation {
       case .step(_, let task): place = ["The repair stopped at this step: \(task)."]
       case .containers, .cluster: open[open.count - 1].hasRun = true
@@ -38,6 +73,7 @@ extension RepairEngine {
       }
     }
     open[open.count - 1].isComplete = !site.isInterrupted
+    noteBuiltImages()
     guard !site.isInterrupted, let verdict = judge(remedy, check: check) else {
       return (RepairResult(.interrupted, place, continuation: again), nil)
     }
@@ -61,7 +97,7 @@ extension RepairEngine {
 
   // MARK: Operations
 
-  private func perform(_ operation: RepairOperation, of remedy: Remedy) throws(FixFailure)
+  func perform(_ operation: RepairOperation, of remedy: Remedy) throws(FixFailure)
     -> OperationResult
   {
     var failure: String?
@@ -133,82 +169,8 @@ extension RepairEngine {
     return nil
   }
 
-  private func note(_ change: String) {
+  func note(_ change: String) {
     result.done.append(change)
     user.show(change)
-  }
-
-  // MARK: Keeping and rolling back
-
-  /// Keeps the edits of all open attempts.
-  func keep() {
-    for attempt in open { journal.finish(attempt.record) }
-    open = []
-  }
-
-  /// Rolls back the newest open attempt, unless that is unsafe or the files prove its edit right.
-  func abandon(keepsProven: Bool) {
-    guard let attempt = open.popLast() else { return }
-    guard attempt.record.canUndo else { return journal.finish(attempt.record) }
-    if let reason = reason(toKeep: attempt, keepsProven: keepsProven) {
-      result.leftovers.append(reason)
-      // Its edit was made on top of the earlier ones.
-      open.append(attempt)
-      return keep()
-    }
-    do {
-      try rollBack(attempt)
-      journal.discard(attempt.record)
-      result.isRolledBack = true
-    } catch {
-      // The records stay open, so that the next run names them even if this terminal is gone.
-      result.leftovers.append("The rollback is incomplete: \(redacted(error.reason))")
-      open = []
-    }
-  }
-
-  private func reason(toKeep attempt: Attempt, keepsProven: Bool) -> String? {
-    guard attempt.hasRun else { return nil }
-    if attempt.record.entry.changesImage == true {
-      return "The new image stays. " + FixJournal.imageDanger
-    }
-    guard keepsProven, attempt.isComplete, attempt.remedy.effect.isProvenByFiles, !attempt.isHarmful
-    else { return nil }
-    return "The edit stays, since the files alone prove it right."
-  }
-
-  /// Restores the files, and then the containers if they pass the review of any repair.
-  private func rollBack(_ attempt: Attempt) throws(FixFailure) {
-    var activation = attempt.remedy.activation(without: jobs(of: attempt.remedy))
-    // After a broken-off recreation, compose itself spares the replicas that have the user's text.
-    let isPartlyRecreated =
-      !attempt.isComplete && activation.operations.contains(where: \.recreates)
-    if isPartlyRecreated || site.isInterrupted { activation.stopRolling() }
-    // The review compares the containers with the files, so it comes before those change.
-    let reviewed = attempt.hasRun ? try? site.review(activation) : nil
-    for change in try journal.restore([attempt.record]) { note(change) }
-    guard attempt.hasRun else { return }
-    func failure(_ reason: String) -> FixFailure {
-      FixFailure(reason: "the files have your text, but the containers may not. \(reason)")
-    }
-    guard let reviewed else { throw failure("The engine does not answer.") }
-    // After a broken-off attempt, a container may differ from the files by the edit itself.
-    let isAsReviewed = (try? FixJournal.requireUnchanged(attempt.record.entry.files)) != nil
-    let excused = diagnosis.accepted.union(
-      !attempt.isComplete && isAsReviewed ? [.otherChanges] : [])
-    if let obstacle = reviewed.obstacles.first(where: { !excused.contains($0.kind) }) {
-      throw failure(obstacle.warning)
-    }
-    let agreed = attempt.remedy.effect.concerns
-    if let concern = reviewed.effect.concerns.first(where: { !agreed.contains($0) }) {
-      throw failure(concern.text)
-    }
-    for operation in reviewed.plan {
-      guard case .failed(let reason, _) = try perform(operation, of: reviewed) else { continue }
-      // With the user's text, a start may fail as it did before.
-      guard case .containers(let operations) = operation,
-        operations.contains(where: { diagnosis.unstartable.contains($0.service.service) })
-      else { throw failure(reason) }
-    }
   }
 }

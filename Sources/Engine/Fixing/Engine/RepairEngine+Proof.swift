@@ -11,6 +11,9 @@ extension RepairEngine {
   /// The longest time without a line of progress.
   private static let silentSeconds = 10.0
 
+  /// The longest wait for a service that is starting.
+  var startTimeout: Double { timeout ?? 300 }
+
   /// Decides whether a complete attempt has helped; nil after a signal.
   func judge(_ remedy: Remedy, check: OperationResult?) -> Verdict? {
     if case .verifiedWithLoss(let line) = check {
@@ -19,22 +22,25 @@ extension RepairEngine {
     if remedy.isFinal { return judgeCluster(remedy, check: check).map { ($0, nil) } }
     guard let (outcome, sentences) = observe(remedy) else { return nil }
     if open.last?.isHarmful == true { return (RepairResult(.notRepaired, sentences), nil) }
-    // Only a proven state may be remembered as good.
-    let fresh = try? site.diagnose(isTrial: outcome == .notShownYet)
     if outcome == .repaired {
       return (RepairResult(.repaired, sentences + rest(after: remedy)), nil)
     }
+    // Only a proven state may be remembered as good.
+    let fresh = try? site.diagnose(isTrial: outcome == .notShownYet)
     guard !site.isInterrupted else { return nil }
     guard let fresh else { return (RepairResult(.notRepaired, sentences), nil) }
     let root = remedy.incident ?? ""
     if outcome == .notShownYet {
       // A program may log its error once, before the command that started it has ended.
+      let hasCrashed = !fresh.crashed.isDisjoint(with: remedy.started)
       let fails =
         !remedy.effect.isNamedByError && remedy.activated.contains(root)
         && fresh.status(of: root)?.state == .failing
+      if hasCrashed { return (RepairResult(.notRepaired, [fresh.headline]), nil) }
       return (RepairResult(fails ? .notRepaired : .notShown, sentences), nil)
     }
-    if fresh.hasEnded(incidentOf: root, in: diagnosis) {
+    let showsWork = open.last?.proof.showsWork(of: root, in: fresh) == true
+    if showsWork, fresh.hasEnded(incidentOf: root, in: diagnosis) {
       keep()
       return (RepairResult(.nextFault, ["\(root) works again."] + sentences), fresh)
     }
@@ -68,57 +74,35 @@ extension RepairEngine {
 
   /// Analyses the stack until the result is known; nil after a signal.
   private func observe(_ remedy: Remedy) -> Observation? {
-    let (start, since) = (site.seconds, site.engineTime)
-    var progress = RepairProgress(
-      of: remedy.repairedCause, since: since, timeout: timeout ?? 60, startTimeout: timeout ?? 300)
-    let proof = RepairProof(of: remedy, before: diagnosis)
-    var earlier = EarlierWork(beside: remedy, before: diagnosis)
-    var settled: Timestamp?
-    var loss: String?
-    let clients = diagnosis.members(ofIncident: remedy.incident ?? "").subtracting(remedy.started)
-    var lastLine = 0.0
+    guard let proof = open.last?.proof else { return nil }
+    let start = site.seconds
+    var watch = RepairWatch(
+      remedy, proof, before: diagnosis, since: site.engineTime, timeout: timeout ?? 60,
+      startTimeout: startTimeout)
+    func look(isTrial: Bool) -> RepairProgress.Outcome? {
+      let seconds = site.seconds - start
+      return watch.observe(try? site.diagnose(isTrial: isTrial), after: seconds)
+    }
+    var lastLine = start
     user.show("waiting for the result")
     while !site.isInterrupted {
       site.pause()
-      let seconds = site.seconds - start
-      let now = try? site.diagnose(isTrial: true)
+      var outcome = look(isTrial: true)
+      // The look that remembers the good state is the last one, so it has to agree.
+      if outcome == .repaired, !remedy.isFinal { outcome = look(isTrial: false) }
       guard !site.isInterrupted else { break }
-      var summary = now?.headline ?? "The engine does not answer."
-      let outcome: RepairProgress.Outcome?
-      if remedy.isFinal {
-        outcome = progress.observe(verified: now?.assessment, after: seconds)
-      } else {
-        // A server that is still starting logs no error, and has not shown that it works.
-        // Nor has a client in the engine's back-off, which lasts up to a minute.
-        let delayed = now?.awaitingRestart(since: since).intersection(clients) ?? []
-        let starting = now?.starting.intersection(remedy.started).union(delayed).min()
-        if settled == nil || starting != nil {
-          settled = Timestamp(nanoseconds: since.nanoseconds + Int64(seconds * 1e9))
-        }
-        if let now {
-          earlier.observe(now, settled: settled ?? since)
-          loss = starting == nil ? earlier.loss(in: now) : nil
-        }
-        let gap = loss ?? now.flatMap { proof.gap(in: $0, since: since, after: seconds) }
-        if let gap, now?.isBroken == false { summary = redacted(gap) }
-        if let starting { summary = "\(starting) is still starting." }
-        outcome = progress.observe(
-          now?.assessment, isStarting: starting != nil,
-          hasCrashed: now?.crashed.isDisjoint(with: remedy.started) == false,
-          showsWork: gap == nil, after: seconds)
+      let observed = watch.result?.sentences ?? []
+      if outcome == .repaired {
+        return (.repaired, (hasWorkedAround ? [] : ["No fault is left."]) + observed)
       }
-      if outcome == .repaired, let now {
-        let verdict = hasWorkedAround ? [] : ["No fault is left."]
-        return (.repaired, verdict + proof.sentences(in: now, since: since))
-      }
-      if outcome != nil, let loss {
+      if outcome != nil, watch.result?.state == .harmed {
         open[open.count - 1].isHarmful = true
-        return (.notRepaired, [summary, loss].distinct())
+        return (.notRepaired, ([watch.summary] + observed).distinct())
       }
-      if let outcome { return (outcome, [summary]) }
-      if seconds - lastLine >= Self.silentSeconds {
-        user.show("  after \(Int(seconds)) s:", summary)
-        lastLine = seconds
+      if let outcome { return (outcome, [watch.summary]) }
+      if site.seconds - lastLine >= Self.silentSeconds {
+        user.show("  after \(Int(site.seconds - start)) s:", redacted(watch.summary))
+        lastLine = site.seconds
       }
     }
     return nil

@@ -10,8 +10,9 @@ import Remedies
 package final class RepairEngine {
   /// An attempt that was begun, and is neither kept nor rolled back yet.
   struct Attempt {
-    let remedy: Remedy
-    let record: FixJournal.Record
+    var remedy: Remedy
+    var record: FixJournal.Record
+    let proof: RepairProof
     /// Whether a container may have changed.
     var hasRun: Bool = false
     /// Whether all operations have succeeded.
@@ -182,7 +183,7 @@ package final class RepairEngine {
       }
       user.show("Still failing.", redacted(end.sentences.joined(separator: " ")))
       abandon(keepsProven: false)
-      guard result.leftovers.isEmpty else { break }
+      guard result.leftovers.isEmpty, result.rollbackLoss == nil else { break }
     }
     if let withheld, withheld.effect.options == nil, diagnosis.consent != .asked {
       user.show(
@@ -254,7 +255,7 @@ package final class RepairEngine {
   }
 
   /// Whether the user has accepted all obstacles; the others are shown.
-  private func isClear(_ remedy: Remedy) -> Bool {
+  func isClear(_ remedy: Remedy) -> Bool {
     let obstacles = remedy.obstacles.filter { !diagnosis.accepted.contains($0.kind) }
     for one in obstacles {
       user.show("not tried:", redacted("\(one.warning) \(one.kind.decision)."))

@@ -32,6 +32,26 @@ extension Remedy {
     started.isEmpty ? Set(operations.filter(\.reloads).map(\.service.service)) : []
   }
 
+  /// The services whose images it builds.
+  var built: Set<String> { Set(operations.filter(\.builds).map(\.service.service)) }
+
+  /// The same steps with the images that the engine has.
+  var withoutBuilds: Remedy {
+    replacingActions(by: .recreate(.same)) { operation in operation.action == .recreate(.built) }
+  }
+
+  func replacingActions(
+    by action: ContainerOperation.Action, where isReplaced: (ContainerOperation) -> Bool
+  ) -> Remedy {
+    var remedy = self
+    for (number, step) in steps.enumerated() {
+      for (index, operation) in step.operations.enumerated() where isReplaced(operation) {
+        remedy.steps[number].operations[index].action = action
+      }
+    }
+    return remedy
+  }
+
   /// The services in which it takes effect.
   var activated: Set<String> { started.union(reloaded) }
 

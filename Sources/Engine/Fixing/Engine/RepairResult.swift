@@ -32,6 +32,10 @@ package struct RepairResult: Sendable {
   package var repairs: [(root: String, title: String)] = []
   /// Whether edits were made, and files and containers no longer have any of them.
   package var isRolledBack: Bool = false
+  /// What was seen to work after the last rollback.
+  package var rollbackSigns: [String] = []
+  /// What worked before the repair, and does not even after the rollback.
+  package var rollbackLoss: String?
   /// Whether an attempt has ended a fault before the outcome came about.
   package var hasProgress: Bool = false
   /// Why edits that have not helped are still in the files or the containers.

@@ -10,8 +10,8 @@ extension FixJournal {
     func isUnfinished(_ record: Record) -> Bool {
       record.isOpen || record.entry.session.map(openSessions.contains) == true
     }
-    let finished = Self.items("the copies for fix --undo", all.filter { !isUnfinished($0) })
-    var unfinished = Self.items("an unfinished repair, with its copies,", all.filter(isUnfinished))
+    let finished = items("the copies for fix --undo", all.filter { !isUnfinished($0) })
+    var unfinished = items("an unfinished repair, with its copies,", all.filter(isUnfinished))
     for index in unfinished.indices { unfinished[index].retention = Self.untilFinished }
     let folders = (folder.map(StateFolder.paths) ?? []).filter(StateFolder.isFolder)
     let saved = folders.map { path in
@@ -20,20 +20,23 @@ extension FixJournal {
       item.retention = record.map(isUnfinished) == true ? Self.untilFinished : .onlyCopy
       return item
     }
-    return finished + unfinished + saved
+    return finished + unfinished + saved + ProofStore.items(environment)
   }
 
   private static var untilFinished: StateItem.Retention {
     .kept(until: "fix --apply or fix --undo ends the repair")
   }
 
-  private static func items(_ title: String, _ records: [Record]) -> [StateItem] {
+  private func items(_ title: String, _ records: [Record]) -> [StateItem] {
     Dictionary(grouping: records, by: \.entry.project).sorted { $0.key < $1.key }.map {
       project, own in
       var item = StateItem(
         "\(title) of \(project)", paths: own.map(\.path),
         owners: Set([project] + own.map(\.entry.folder)))
       item.details = own.flatMap(\.entry.files).map(\.path).distinct()
+      let kept = own.flatMap { record in record.entry.images ?? [] }
+      item.details += kept.compactMap(\.tag).map { tag in "the image \(tag)" }
+      item.release = { for image in kept { images.release(image) } }
       return item
     }
   }

@@ -24,7 +24,7 @@ extension FixJournal {
     let lock = try lock(last.entry.folder)
     defer { withExtendedLifetime(lock) {} }
     let own = last.entry.session.map { id in all.filter { $0.entry.session == id } } ?? [last]
-    func forget() { for record in own { try? FileManager.default.removeItem(atPath: record.path) } }
+    func forget() { for record in own { remove(record) } }
     let edits = own.filter { !$0.entry.files.isEmpty }
     let isFinal = own.contains { $0.entry.isFinal == true }
     guard !edits.isEmpty, !isFinal else {
@@ -44,8 +44,9 @@ extension FixJournal {
     guard Timestamp.systemTime.seconds(since: last.time) < Self.recentSeconds || confirm(last.name)
     else { throw FixFailure(reason: "nothing was undone") }
     // The review compares the containers with the files, so it comes before those change.
-    let commands = UndoCommands(edits, environment)
-    let restored = try restore(edits)
+    let kept = restorableImages(of: edits)
+    let commands = UndoCommands(edits, builds: kept.isEmpty, environment)
+    let restored = try restore(edits, withTimes: !kept.isEmpty) + restore(kept)
     forget()
     let danger = edits.contains { $0.entry.changesImage == true } ? [Self.imageDanger] : []
     return edits.map { "undoing \($0.name)" } + restored + danger
@@ -53,7 +54,7 @@ extension FixJournal {
   }
 
   /// Removes the edits of records, the newest first, from all files or none; says what it did.
-  func restore(_ records: [Record]) throws(FixFailure) -> [String] {
+  func restore(_ records: [Record], withTimes: Bool = true) throws(FixFailure) -> [String] {
     var files: [String: Entry.File] = [:]
     for record in records {
       for file in record.entry.files {
@@ -79,6 +80,7 @@ extension FixJournal {
     let secrets = changes.filter { file in file.after == nil && file.isPrivate }
     let copies = try save(secrets, of: records)
     try write(changes)
+    for record in records where withTimes { record.entry.restoreTimes() }
     return changes.map { file in "\(file.after == nil ? "removed" : "restored") \(file.path)" }
       + copies
   }

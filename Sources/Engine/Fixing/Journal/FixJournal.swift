@@ -49,6 +49,11 @@ package struct FixJournal {
     /// Whether it repairs a cluster, whose nodes would split again with their old settings.
     var isFinal: Bool?
     var targets: [Target]?
+    /// The images that ran before a build, and the commands that do with them in place of one.
+    var images: [KeptImage]?
+    var commandsWithoutBuild: [String]?
+    /// When each file was saved before an edit that is built, in seconds since 1970.
+    var savedTimes: [String: Double]?
   }
 
   /// A stored entry; its name has its time, and says whether the attempt has ended.
@@ -61,6 +66,7 @@ package struct FixJournal {
 
   let folder: String?
   let environment: [String: String]
+  var images: any ImageKeeping
   var overwrite: (String, [UInt8]) throws -> Void = FileSystem.overwrite
 
   static let openSuffix: String = ".open.json"
@@ -72,6 +78,7 @@ package struct FixJournal {
   package init(_ environment: [String: String]) {
     folder = StateFolder.path(environment).map { $0 + "/undo" }
     self.environment = environment
+    images = ImageTags(environment)
   }
 
   /// Records and makes edits that no further step follows; it changes all files or none.
@@ -105,6 +112,19 @@ package struct FixJournal {
     throw FixFailure(reason: "\(problem); set XDG_STATE_HOME to a folder with free space")
   }
 
+  /// Changes a record; if it cannot be stored, this run still has the change.
+  func update(_ record: inout Record, _ change: (inout Entry) -> Void) {
+    change(&record.entry)
+    guard !record.path.isEmpty else { return }
+    try? NewFile.write(JSONEncoder().encode(record.entry), to: record.path, isPrivate: true)
+  }
+
+  /// Deletes a record, and the tags of its images.
+  func remove(_ record: Record) {
+    for image in record.entry.images ?? [] { images.release(image) }
+    try? FileManager.default.removeItem(atPath: record.path)
+  }
+
   /// Marks an attempt as ended, by a rename, which needs no free space.
   func finish(_ record: Record) {
     guard record.isOpen else { return }
@@ -116,8 +136,9 @@ package struct FixJournal {
   func discard(_ record: Record) {
     var entry = record.entry
     (entry.files, entry.commands, entry.changesImage) = ([], [], nil)
+    entry.images = nil
     if let empty = try? begin(entry) { finish(empty) }
-    try? FileManager.default.removeItem(atPath: record.path)
+    remove(record)
   }
 
   /// The records of a folder or project, or of all, the newest first.

@@ -183,6 +183,13 @@ struct AnalyzeCommand: Command {
     reading.outcome.notices += collected.problems.filter {
       !$0.hasPrefix("api/") || $0.contains("/not-asked")
     }
+    let repair = analysis.selection == nil ? reading.trackRepair(terminal.environment) : nil
+    if timeout != nil, let proof = repair?.proof, proof.state != .recovered,
+      reading.outcome.report.assessment.verdict != .faulty
+    {
+      let sentences = ["the end of the earlier fault is not proven."] + proof.sentences
+      reading.outcome.notices.append(sentences.joined(separator: " "))
+    }
     if options.format == .terminal { reading.outcome.report.noteFolder() }
     return reading
   }

@@ -126,7 +126,11 @@ final class FixSession: RepairUser {
     }
     if let fault = result.otherFault { show("NEXT FAULT", "\(fault) See \(source.commandLine).") }
     if result.isRolledBack, status != .nothingFound {
-      show("TAKEN BACK", "The edits were rolled back; the files have your text again.")
+      let restored = "The edits were rolled back; the files have your text again."
+      show("TAKEN BACK", ([restored] + result.rollbackSigns).joined(separator: "\n"))
+    }
+    if let loss = result.rollbackLoss {
+      show("WORSE THAN BEFORE", "The rollback has not helped. \(loss) Run logtriage.")
     }
     for reason in result.leftovers { show("NOT TAKEN BACK", reason) }
     if let command = result.undoCommand { show("\(command) restores the files.") }

@@ -69,7 +69,9 @@ struct FixSource {
     if areBuildLogs { buildLogs = paths.map(EvidenceSource.path) }
     if paths.count == 1, options.isEmpty, FolderProject.isProject(paths[0]) {
       let folder = URL(filePath: paths[0]).absoluteURL.standardized.path(percentEncoded: false)
-      var stack = RunningStack(.init(folder: folder), terminal.environment)
+      // Without an operand, the shell's variables choose the project, as they do for compose.
+      let chosen = words.operands.isEmpty ? ProjectChoice(from: folder, terminal.environment) : nil
+      var stack = RunningStack(chosen ?? .init(folder: folder), terminal.environment)
       stack.acceptsUnstarted = words.has("--apply")
       needsContainers = stack.acceptsUnstarted && !RepairJournals.isOpen(in: folder)
       input = .running(stack, composeFile: nil)
@@ -152,6 +154,7 @@ struct FixSource {
       diagnosis.untrusted = knowledge.untrustedCauses(among: diagnosis.assessment.causes)
       (diagnosis.accepted, diagnosis.consent) = (accepted, consent)
       diagnosis.options = planOptions + (isRunning ? ruleOptions : [])
+      if isReviewed { reading.trackRepair(terminal.environment) }
       if isReviewed { diagnosis.unfinished = reading.unfinishedRepair(terminal.environment) }
       return diagnosis
     } catch {

@@ -27,6 +27,7 @@ extension MCPTool {
       if !reading.report.assessment.remedies.isEmpty {
         answer.notes.append("Call plan_fix before any repair: it has all steps and dangers.")
       }
+      answer.addRepairStatus(of: &reading)
       return answer
     }
   }

@@ -22,6 +22,8 @@ struct ToolTarget {
     let folder: String?
     /// It knows the secrets of the settings, and the placeholders of the server's other calls.
     var redactor: Redactor
+    /// Nil unless an earlier analysis of these containers saw a fault.
+    var repairStatus: RepairStatus?
   }
 
   /// An absolute path, or the name.
@@ -105,6 +107,7 @@ struct ToolTarget {
       }
       var reading = Reading(
         bundle: bundle, report: report, warnings: shown, folder: folder, redactor: redactor)
+      if live != nil { reading.repairStatus = bundle.trackRepair(terminal.environment) }
       return try body(&reading)
     }
     let project =

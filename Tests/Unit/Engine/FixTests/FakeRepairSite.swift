@@ -22,8 +22,11 @@ final class FakeRepairSite: RepairSite, RepairUser {
   let name: String = "shop"
   var folder: String { root.url.appending(path: "shop").resolvingSymlinksInPath().path() }
   var journal: FixJournal {
-    FixJournal(["XDG_STATE_HOME": folder, "LOGTRIAGE_DOCKER": "/no/such/docker"])
+    var journal = FixJournal(["XDG_STATE_HOME": folder, "LOGTRIAGE_DOCKER": "/no/such/docker"])
+    journal.images = images
+    return journal
   }
+  let images: FakeImages = FakeImages()
 
   var trials: [Remedy] = []
   var consent: Consent = .given([.reverts, .movesData])
@@ -41,6 +44,10 @@ final class FakeRepairSite: RepairSite, RepairUser {
   var failsOnceMore: Bool = false
   /// Whether an editor saves the user's text again while the repair waits.
   var savesOldText: Bool = false
+  var exitsAfterStart: Bool = false
+  var failsAtLastLook: Bool = false
+  /// A call with one of these words fails.
+  var refusedWords: [String] = []
   var mishap: (kind: Mishap, step: Int)?
 
   private(set) var output: String = ""
@@ -139,6 +146,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
     }
     var diagnosis = FixDiagnosis(assessment: assessment, shown: assessment, redactor: Redactor())
     diagnosis.containers = (try? ContainerInspection.list(json: Array(Self.inspect.utf8))) ?? []
+    if exitsAfterStart, !starts.isEmpty { diagnosis.containers[0].state.status = "exited" }
     diagnosis.consent = consent
     let activity = activity(startedAt: diagnosis.containers[0].state.started ?? engineTime)
     diagnosis.activities = ["app": activity]
@@ -177,6 +185,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
 
   func diagnose(isTrial: Bool) throws(FixFailure) -> FixDiagnosis {
     if fails() { throw FixFailure(reason: "no answer") }
+    if failsAtLastLook, !isTrial { cure = "none" }
     return diagnosis
   }
 
@@ -195,8 +204,10 @@ final class FakeRepairSite: RepairSite, RepairUser {
   }
 
   func run(_ call: [String]) -> String? {
-    if fails() { return "failed" }
-    starts.append(texts.joined())
+    if fails() || call.contains(where: refusedWords.contains) { return "failed" }
+    if call.contains("--build") { images.ids["app"] = "built" }
+    let startsNothing = call.contains(where: ["exec", "run", "stop"].contains)
+    if !startsNothing { starts.append(texts.joined()) }
     return nil
   }
 

@@ -1,0 +1,122 @@
+import Basics
+import Collecting
+import Diagnosis
+import Findings
+import Remedies
+import StackModel
+
+/// The part of a repair that keeps an attempt, or takes it back and checks the result.
+extension RepairEngine {
+  /// The time that the services get to work again, unless one is still starting.
+  private static let rollbackSeconds = 30.0
+
+  /// Keeps the edits of all open attempts.
+  func keep() {
+    for attempt in open { journal.finish(attempt.record) }
+    open = []
+    journal.releaseOldImages(of: site.folder)
+  }
+
+  /// Rolls back the newest open attempt, unless that is unsafe or the files prove its edit right.
+  func abandon(keepsProven: Bool) {
+    guard let attempt = open.popLast() else { return }
+    guard attempt.record.canUndo else { return journal.finish(attempt.record) }
+    if let reason = reason(toKeep: attempt, keepsProven: keepsProven) {
+      result.leftovers.append(reason)
+      // Its edit was made on top of the earlier ones.
+      open.append(attempt)
+      return keep()
+    }
+    do {
+      try rollBack(attempt)
+      journal.discard(attempt.record)
+      result.isRolledBack = true
+      (result.rollbackSigns, result.rollbackLoss) = ([], nil)
+      if attempt.hasRun { checkRollback(of: attempt.proof.earlier) }
+    } catch {
+      // The records stay open, so that the next run names them even if this terminal is gone.
+      result.leftovers.append("The rollback is incomplete: \(redacted(error.reason))")
+      open = []
+    }
+  }
+
+  private func reason(toKeep attempt: Attempt, keepsProven: Bool) -> String? {
+    guard attempt.hasRun else { return nil }
+    if attempt.record.entry.changesImage == true {
+      return "The new image stays. " + FixJournal.imageDanger
+    }
+    guard keepsProven, attempt.isComplete, attempt.remedy.effect.isProvenByFiles, !attempt.isHarmful
+    else { return nil }
+    return "The edit stays, since the files alone prove it right."
+  }
+
+  /// Restores the files, and then the containers if they pass the review of any repair.
+  private func rollBack(_ attempt: Attempt) throws(FixFailure) {
+    var activation = attempt.remedy.activation(without: jobs(of: attempt.remedy)).withoutBuilds
+    // After a broken-off recreation, compose itself spares the replicas that have the user's text.
+    let isPartlyRecreated =
+      !attempt.isComplete && activation.operations.contains(where: \.recreates)
+    if isPartlyRecreated || site.isInterrupted { activation.stopRolling() }
+    // The review compares the containers with the files, so it comes before those change.
+    let reviewed = attempt.hasRun ? try? site.review(activation) : nil
+    for change in try journal.restore([attempt.record]) { note(change) }
+    guard attempt.hasRun else { return }
+    func failure(_ reason: String) -> FixFailure {
+      FixFailure(reason: "the files have your text, but the containers may not. \(reason)")
+    }
+    for image in attempt.record.entry.images ?? [] where attempt.isComplete || image.tag != nil {
+      guard journal.images.restore(image) else {
+        let commands = attempt.record.entry.commands.joined(separator: "; ")
+        throw failure("The former image of \(image.name) is gone. To build your text, run: \(commands)")
+      }
+      note("restored the image \(image.name)")
+    }
+    guard let reviewed else { throw failure("The engine does not answer.") }
+    // After a broken-off attempt, a container may differ from the files by the edit itself.
+    let isAsReviewed = (try? FixJournal.requireUnchanged(attempt.record.entry.files)) != nil
+    let excused = diagnosis.accepted.union(
+      !attempt.isComplete && isAsReviewed ? [.otherChanges] : [])
+    if let obstacle = reviewed.obstacles.first(where: { !excused.contains($0.kind) }) {
+      throw failure(obstacle.warning)
+    }
+    let agreed = attempt.remedy.effect.concerns
+    if let concern = reviewed.effect.concerns.first(where: { !agreed.contains($0) }) {
+      throw failure(concern.text)
+    }
+    for operation in reviewed.plan {
+      guard case .failed(let reason, _) = try perform(operation, of: reviewed) else { continue }
+      // With the user's text, a start may fail as it did before.
+      guard case .containers(let operations) = operation,
+        operations.contains(where: { diagnosis.unstartable.contains($0.service.service) })
+      else { throw failure(reason) }
+    }
+  }
+
+  /// Watches until what worked before an attempt works again, and notes what was seen.
+  private func checkRollback(of earlier: EarlierWork) {
+    guard !earlier.restarted.isEmpty, !site.isInterrupted else { return }
+    user.show("checking the rollback")
+    let (start, since) = (site.seconds, site.engineTime)
+    var wellSince: Double?
+    while !site.isInterrupted {
+      site.pause()
+      let seconds = site.seconds - start
+      guard let now = try? site.diagnose(isTrial: true) else {
+        result.rollbackSigns = ["The engine does not say whether the services work as before."]
+        return
+      }
+      let loss = earlier.loss(in: now, settled: since)
+      wellSince = loss == nil ? wellSince ?? seconds : nil
+      if let wellSince, seconds - wellSince >= RepairProgress.minHealthySeconds {
+        let running = ProofResult.sentence("Running as before", Array(earlier.restarted))
+        result.rollbackSigns = (running + earlier.sentences(in: now, since: since)).map(redacted)
+        return
+      }
+      let isStarting = !earlier.closedServers(in: now).isEmpty
+      if let loss, seconds >= (isStarting ? startTimeout : Self.rollbackSeconds) {
+        result.rollbackLoss = redacted(loss)
+        return
+      }
+    }
+  }
+}

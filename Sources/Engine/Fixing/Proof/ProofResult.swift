@@ -1,0 +1,24 @@
+import Basics
+
+/// What one look at a stack shows of a change.
+package struct ProofResult: Equatable, Sendable {
+  package enum State: Sendable {
+    case recovered
+    /// Some of the failed work has neither succeeded nor failed again.
+    case untried
+    case failing
+    /// Something that worked before no longer does, or the fault is only hidden.
+    case harmed
+  }
+
+  package var state: State
+  /// What was observed.
+  package var sentences: [String]
+
+  private static let maxNames = 8
+
+  /// A sentence that lists some work; none for no work.
+  static func sentence(_ label: String, _ names: [String]) -> [String] {
+    names.isEmpty ? [] : ["\(label): \(Set(names).sorted().listed(max: maxNames))."]
+  }
+}

@@ -1,0 +1,122 @@
+import Basics
+import Diagnosis
+import Docker
+import Findings
+import Redaction
+
+/// What a stack has to show after a change: its failed work recovers, and its other work goes on.
+///
+/// `fix --apply` makes one before each attempt. ``ProofStore`` keeps one for changes that others make.
+struct RepairProof: Codable {
+  private var failed: FailedWork
+  private(set) var earlier: EarlierWork
+  /// The services that have to show that they work.
+  private var services: [ServiceBaseline]
+  /// Whether a running service failed after changes, so that a restart alone may silence it.
+  private var doubtsChanges: Bool = false
+  /// Whether the build passes only because one of its steps is gone or may fail.
+  private var skipsBuildStep: Bool = false
+
+  init(of remedy: Remedy, before: FixDiagnosis) {
+    let root = remedy.incident ?? ""
+    let troubled = remedy.activated.intersection(before.troubled)
+    let followsChanges = !remedy.takenBack.isEmpty && before.running.contains(root)
+    failed = FailedWork(
+      of: before.members(ofIncident: root).union(troubled), in: before,
+      cause: before.assessment.causes.first(where: remedy.repairedCause.matches),
+      followsChanges: followsChanges, isEdited: !remedy.files.isEmpty)
+    let onset = before.assessment.incidents.first { incident in incident.root == root }?.since
+    earlier = EarlierWork(changing: remedy.activated, beside: failed, since: onset, in: before)
+    // Where only their clients failed, the services that were changed have to show their work.
+    services = (troubled.isEmpty ? remedy.activated : troubled).sorted().map { name in
+      ServiceBaseline(of: name, in: before, mayEditProgram: remedy.editsProgram)
+    }
+    doubtsChanges = followsChanges && !failed.hasRoutes
+    skipsBuildStep = remedy.skipsBuildStep
+  }
+
+  /// The proof for all incidents of a stack, whatever change follows.
+  init(ofIncidentsIn before: FixDiagnosis) {
+    let incidents = before.assessment.incidents
+    let roots = Set(incidents.map(\.root)).intersection(before.containers.map(\.service))
+    failed = FailedWork(
+      of: roots.union(incidents.flatMap(\.affected)), in: before,
+      cause: before.assessment.causes.first, followsChanges: false, isEdited: false)
+    earlier = EarlierWork(
+      changing: roots, beside: failed, since: incidents.compactMap(\.since).min(), in: before)
+    services = roots.sorted().map { name in
+      ServiceBaseline(of: name, in: before, mayEditProgram: true)
+    }
+  }
+
+  var serviceNames: [String] { services.map(\.name) }
+
+  /// Judges one look at the stack.
+  ///
+  /// - Parameters:
+  ///   - now: The look.
+  ///   - change: The time from which successes count.
+  ///   - settled: The time up to which a failure may stem from the restart itself.
+  ///   - seconds: The time that has passed since the change.
+  /// - Returns: What the look shows.
+  func result(in now: FixDiagnosis, since change: Timestamp, settled: Timestamp, after seconds: Double)
+    -> ProofResult
+  {
+    if let loss = earlier.loss(in: now, settled: settled) {
+      return ProofResult(state: .harmed, sentences: [loss])
+    }
+    if let evasion = services.lazy.compactMap({ service in service.evasion(in: now) }).first {
+      return ProofResult(state: .harmed, sentences: [evasion])
+    }
+    let work = failed.result(in: now, since: change)
+    guard work.state == .recovered else { return work }
+    if let gap = gap(in: now, after: seconds) {
+      return ProofResult(state: .untried, sentences: [gap])
+    }
+    let others = earlier.sentences(in: now, since: change)
+    let signs = services.compactMap { service in service.signOfWork(in: now) }
+    return ProofResult(state: .recovered, sentences: work.sentences + others + signs)
+  }
+
+  /// Whether a service does more than run.
+  func showsWork(of name: String, in now: FixDiagnosis) -> Bool {
+    let known = services.first { service in service.name == name }
+    let service = known ?? ServiceBaseline(of: name, in: now, mayEditProgram: false)
+    return service.signOfWork(in: now) != nil
+  }
+
+  /// A sentence on what is missing although no route, job or task is.
+  private func gap(in now: FixDiagnosis, after seconds: Double) -> String? {
+    if seconds < failed.period, !now.jobs.isSuperset(of: serviceNames) {
+      return "The fault took \(Int(failed.period)) s to show, and that time has not passed yet."
+    }
+    if skipsBuildStep {
+      return "The build passes without one of its steps, and nothing shows that the image is whole."
+    }
+    let unproven = now.changes.first { change in doubtsChanges && !change.hasWorkedSince }
+    let silent = services.first { service in service.signOfWork(in: now) == nil }
+    guard let name = silent?.name ?? unproven?.service else { return nil }
+    return "Nothing shows yet that \(name) does its work."
+  }
+
+  // MARK: Between two commands
+
+  /// Adds what a later look asks for; work that has failed in either has to recover.
+  mutating func add(_ later: RepairProof) {
+    failed.add(later.failed)
+    earlier.add(later.earlier, beside: failed)
+    services = (services + later.services).distinct(by: \.name)
+  }
+
+  /// Leaves out the services that a look does not have.
+  mutating func keepServices(_ names: Set<String>) {
+    failed.keepServices(names)
+    earlier.keepServices(names)
+    services.removeAll { service in !names.contains(service.name) }
+  }
+
+  mutating func redact(by redactor: inout Redactor) {
+    failed.redact(by: &redactor)
+    earlier.redact(by: &redactor)
+  }
+}
