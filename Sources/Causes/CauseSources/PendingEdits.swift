@@ -76,11 +76,12 @@ struct PendingEdits: CauseSource {
     let list = changes.isEmpty ? "its settings" : changes.map(\.setting).listed(max: 3)
     let renewal = stack.advice.renew(container, in: project)
     let older = renewal.obstacles.first { $0.kind == .olderImage }
-    return Candidate(
-      risk: .notRecreated, of: name,
+    let text =
       "\(name) was not recreated after your edit of \(list)"
-        + (older.map { ". \($0.warning)" } ?? "; a restart does not apply it."),
-      command: safeCommand(of: renewal))
+      + (older.map { ". \($0.warning)" } ?? "; a restart does not apply it.")
+    var candidate = Candidate(risk: .notRecreated, of: name, text)
+    candidate.risk = risk(candidate.cause.id, text, endedBy: renewal)
+    return candidate
   }
 
   private func image(_ incident: IncidentSymptoms?, _ line: DecisiveLine?) -> Candidate? {
@@ -105,8 +106,7 @@ struct PendingEdits: CauseSource {
     ]
     let renewal = stack.advice.renew(container, in: project, image: .built)
     candidate.advise(renewal)
-    candidate.risk = Risk(
-      pending: candidate.cause.id, title + ".", command: safeCommand(of: renewal))
+    candidate.risk = risk(candidate.cause.id, title + ".", endedBy: renewal)
     return candidate
   }
 
@@ -194,10 +194,19 @@ struct PendingEdits: CauseSource {
       || stack.model.service(named: old) == nil && stack.model.service(named: new) != nil
   }
 
-  /// The command for a risk, which has no room for a danger; nil if data could be lost by it.
-  private func safeCommand(of remedy: Remedy) -> String? {
-    remedy.isDestructive || changes.contains(where: \.isOfVolume)
-      ? nil : remedy.steps.first?.command
+  /// A risk with the command of a new container, or else with what that would lose.
+  private func risk(_ id: String, _ text: String, endedBy renewal: Remedy) -> Risk {
+    var losses = renewal.obstacles.filter { obstacle in obstacle.kind == .unsavedData }.map(
+      \.warning)
+    if changes.contains(where: \.isOfVolume) {
+      losses.append("A new container does not get the files that \(name) has at that mount now.")
+    }
+    let isSafe = losses.isEmpty && !renewal.isDestructive
+    var risk = Risk(
+      pending: id, ([text] + losses.prefix(1)).joined(separator: " "),
+      command: isSafe ? renewal.steps.first?.command : nil)
+    risk.recreatedService = name
+    return risk
   }
 
   /// The path of a change among the resolved settings, which number the mounts.

@@ -152,6 +152,10 @@ package struct Risk: Equatable, Sendable {
   package var command: String?
   /// Whether it is an edit that has not taken effect, which also matters beside a fault.
   package var isPending = false
+  /// Whether a wrong answer to it deletes data.
+  package var isAboutData: Bool = false
+  /// The service that needs a new container to end it.
+  package var recreatedService: String?
 }
 
 extension Risk {

@@ -35,9 +35,10 @@ struct DiagnosisWriter {
     result.recovered = PeriodCauses(base: base, library: library, supported: supported)
       .incidents(besides: past)
     // During a repair, settings and nodes are not yet as they will be.
-    if choice.chosen.first?.ground != .openRepair {
+    if !result.hasOpenRepair {
       result.risks =
         choice.risks + (risks(beside: accepted) + past.compactMap(risk)).distinct(by: \.id)
+      result.preventions = risks(beside: accepted).compactMap(prevention)
     }
     result.ruledOut = (chosen.flatMap(confusions) + matches.flatMap(\.refuted)).distinct(by: \.id)
       .filter { other in !result.causes.contains { $0.id == other.id } }
@@ -113,6 +114,15 @@ struct DiagnosisWriter {
         id: cause.id, explanation: text.filled(explanation),
         evidence: links.flatMap { observations.ids($0.finding) })
     }
+  }
+
+  private func prevention(of risk: Risk) -> DiagnosedCause? {
+    guard let cause = library.cause(risk.id), let plan = cause.remedy else { return nil }
+    var score = FoundCause(
+      id: cause.id, confidence: .confirmed, title: cause.title, explanation: risk.explanation)
+    score.subjects = text.findings(risk.evidence).compactMap(\.subject).distinct()
+    (score.supporting, score.group) = (risk.evidence, cause.group)
+    return DiagnosedCause(score: score, repair: .planned(plan, score, text))
   }
 
   /// The diagnoses that are often mistaken for an accepted cause.

@@ -15,6 +15,8 @@ package struct StackDiagnosis {
   package var guesses: [FoundCause] = []
   package var ruledOut: [RuledOutCause] = []
   package var risks: [Risk] = []
+  /// The causes that the risks may become, each with the remedy of its file.
+  package var preventions: [DiagnosedCause] = []
   package var recovered: [Incident] = []
   package var effects: [Effect] = []
   package var timeline: [TimelineEntry] = []
@@ -35,6 +37,8 @@ package struct StackDiagnosis {
   }
 
   package var causes: [FoundCause] { entries.map(\.score) }
+
+  package var hasOpenRepair: Bool { choice.chosen.first?.ground == .openRepair }
 
   /// The findings on which only a cause rests.
   package var ownFindings: [Finding] { choice.chosen.compactMap(\.finding) }

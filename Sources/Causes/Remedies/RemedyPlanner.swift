@@ -219,7 +219,7 @@ package struct RemedyPlanner {
   var activation: Activation { Activation(text: text, evidence: evidence) }
 
   /// The files that differ after edits and setting changes; none if compose has new warnings.
-  private func files(_ edited: [String: [UInt8]], _ changes: [SettingChange])
+  func files(_ edited: [String: [UInt8]], _ changes: [SettingChange])
     throws(ComposePatchError) -> [String: [UInt8]]
   {
     var files = edited

@@ -31,7 +31,8 @@ struct BuildReach {
     let name = container.service
     let unknown = "The build of \(name) also takes in all else that has changed since the last one."
     guard let built = ImageTags(site.environment).buildTime(ofImageOf: container) else {
-      return "\(unknown) The engine no longer has the image that runs, so no rollback returns to it."
+      return
+        "\(unknown) The engine no longer has the image that runs, so no rollback returns to it."
     }
     guard let inputs = BuildInputs(of: container, site.environment) else { return unknown }
     let newer = inputs.files(savedAfter: built)
@@ -49,7 +50,8 @@ struct BuildReach {
     }
     let services = Set(site.containers.filter(shares).map(\.service))
       .union(BuildInputs(of: container, site.environment)?.servicesWithImage ?? [])
-    let names = services.subtracting(remedy.activated).subtracting(remedy.built).sorted()
+    let names =
+      services.subtracting(remedy.activated).subtracting(remedy.built).sorted()
       + others.filter(shares).map(\.name).sorted()
     guard !names.isEmpty else { return nil }
     return "The image \(container.image) is also that of \(names.listed(max: Self.maxNames)), "

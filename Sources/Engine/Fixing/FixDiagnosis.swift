@@ -116,6 +116,11 @@ package struct FixDiagnosis {
     return kinds.isEmpty ? [] : kinds.map { $0.decision + "." } + [line]
   }
 
+  /// Whether a remedy ends a risk to data, and no fault.
+  func isSafeguard(_ remedy: Remedy) -> Bool {
+    assessment.risks.contains { risk in risk.isAboutData && risk.id == remedy.cause }
+  }
+
   /// Whether `fix --apply` may carry out a remedy.
   package func canApply(remedy index: Int) -> Bool {
     assessment.remedies[index].isApplicable && obstacles(toRemedy: index).isEmpty
@@ -163,6 +168,12 @@ extension BundleReading {
     return reading
   }
 
+  /// Makes the safeguards of the risks the remedies of a stack that needs no other.
+  package mutating func offerSafeguards() {
+    guard outcome.report.assessment.remedies.isEmpty else { return }
+    outcome.report.assessment.remedies = outcome.safeguards
+  }
+
   /// A note on a repair of this project that was killed, or whose rollback failed.
   package func unfinishedRepair(_ environment: [String: String]) -> String? {
     let folder = ProjectLabels(outcome.containers).folder
@@ -172,9 +183,12 @@ extension BundleReading {
   /// Adds to the remedies of a running stack the obstacles that its engine and compose show.
   package mutating func reviewRemedies(_ environment: [String: String], isStrict: Bool) {
     let remedies = outcome.report.assessment.remedies
-    guard remedies.contains(where: { !$0.operations.isEmpty }),
+    let risks = outcome.report.assessment.risks
+    let suggestsRecreation = risks.contains { risk in risk.recreatedService != nil }
+    guard suggestsRecreation || remedies.contains(where: { !$0.operations.isEmpty }),
       let site = try? ProjectSite(outcome.containers, environment)
     else { return }
+    outcome.report.assessment.risks = risks.map(RepairReview(site, isStrict: isStrict).review)
     let review = RepairReview(site, isStrict: isStrict).review(remedies)
     outcome.report.assessment.remedies = review.remedies
     outcome.report.notes += review.unanswered.map {

@@ -105,6 +105,10 @@ package struct FixScript {
     if diagnosis.untrusted.contains(remedy.cause) {
       return "Not run: these steps come from the project's own rules. Read them first."
     }
+    if diagnosis.isSafeguard(remedy) {
+      return
+        "Not run: this ends a risk. In the project's folder, logtriage fix --apply asks before it moves data."
+    }
     let wayOn = diagnosis.wayOn(toRemedy: index, by: fixCommand)
     guard wayOn.isEmpty else { return (["Not run."] + wayOn).joined(separator: " ") }
     if let refusal = lackingConsent(to: diagnosis.assessment.remedies[index]) { return refusal }

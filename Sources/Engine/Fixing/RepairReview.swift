@@ -10,12 +10,12 @@ import Remedies
 ///
 /// It changes nothing.
 package struct RepairReview {
-  private let site: ProjectSite
+  let site: ProjectSite
   /// Whether a question without an answer is an obstacle, as it must be before a change.
   private let isStrict: Bool
 
   /// Some storage drivers compare every file of the image.
-  private var seconds: Double { isStrict ? 180 : 5 }
+  var seconds: Double { isStrict ? 180 : 5 }
 
   package init(_ site: ProjectSite, isStrict: Bool) {
     self.site = site
@@ -44,7 +44,7 @@ package struct RepairReview {
         let key = [operation.service.service, remedy.deployedSetting]
         guard
           let service = services[key]
-            ?? ServiceReview(operation, deploying: remedy.deployedSetting, site, seconds: seconds)
+            ?? ServiceReview(operation, of: remedy, site, seconds: seconds)
         else {
           remedy.obstacles += operation.recreates ? unseen(operation) : []
           continue
@@ -52,6 +52,13 @@ package struct RepairReview {
         services[key] = service
         let open = complete(&remedy, by: service, operation)
         if isStrict { remedy.obstacles += open } else { unanswered += open.map(\.warning) }
+      }
+      if remedy.dataMove != nil {
+        // The user's edit of the mount is what a move deploys, so the question names it.
+        for obstacle in remedy.obstacles where obstacle.kind == .otherChanges {
+          remedy.effect.add(.init(obstacle.warning))
+        }
+        remedy.obstacles.removeAll { obstacle in obstacle.kind == .otherChanges }
       }
       guard !remedy.isFinal else { return remedy }
       for container in site.containers

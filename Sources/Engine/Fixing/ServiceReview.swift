@@ -20,13 +20,15 @@ final class ServiceReview {
   private let seconds: Double
   /// The setting in which the new container is meant to differ.
   private let deployed: String?
+  private let movedFolders: [String]
 
   /// Nil if the service has no container.
   init?(
-    _ operation: ContainerOperation, deploying deployed: String?, _ site: ProjectSite,
+    _ operation: ContainerOperation, of remedy: Remedy, _ site: ProjectSite,
     seconds: Double
   ) {
-    self.deployed = deployed
+    deployed = remedy.deployedSetting
+    movedFolders = [remedy.dataMove?.source].compactMap(\.self)
     let own = site.containers.filter { $0.service == operation.service.service && !$0.isOneOff }
     guard let first = own.first else { return nil }
     (containers, container) = (own, first)
@@ -59,7 +61,8 @@ final class ServiceReview {
   lazy var unsavedFiles: [UnsavedFiles]? = {
     let files = containers.compactMap {
       UnsavedFiles(
-        in: $0, beside: copiedFiles.map(\.path), dataFolder: operation.service.dataFolder, site,
+        in: $0, beside: copiedFiles.map(\.path) + movedFolders,
+        dataFolder: operation.service.dataFolder, site,
         seconds: seconds)
     }
     return files.count == containers.count ? files : nil

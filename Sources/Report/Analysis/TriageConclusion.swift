@@ -61,6 +61,8 @@ package struct TriageConclusion {
     if let selection = evidence.selection { report.restrict(to: selection) }
     var outcome = outcome(report, of: stack, assessed, causes.diagnosis, advice)
     outcome.proposalPlanner = proposalPlanner(for: report.assessment, causes, of: stack)
+    outcome.safeguards = safeguards(for: causes, of: stack)
+    outcome.report.assessment.pointRisks(to: outcome.safeguards)
     return outcome
   }
 

@@ -1,6 +1,6 @@
 package import Basics
 import ComposeFile
-import Diagnosis
+package import Diagnosis
 package import Docker
 import EvidenceFiles
 package import Findings
@@ -62,6 +62,8 @@ package struct TriageRun {
     /// The containers that `docker inspect` describes.
     package var containers: [ContainerInspection] = []
     package var planned: ComposeInvocation?
+    /// The remedies of risks to data, which `fix` offers when nothing is broken.
+    package var safeguards: [Remedy] = []
     @Indirect package var workspace: Workspace? = nil
     /// Whether the files are those of the folder in which a log was read.
     package var hasLocalFiles: Bool = false

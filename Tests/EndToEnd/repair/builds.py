@@ -81,7 +81,7 @@ h.HTTPServer(("", 8000), Page).serve_forever()
 
 def unfinished_draft() -> None:
     """The question names a draft that the build takes in, and the rollback returns to the image without it."""
-    steps = "COPY src /app\nRUN useradd app && mkdir /app/data\nUSER app"
+    steps = "WORKDIR /app\nCOPY src /app\nRUN useradd app && mkdir /app/data\nUSER app"
     visit = "docker compose exec -T api curl -fsS localhost:8000/notes localhost:8000/other"
     with made("draft", steps) as project:
         (project.folder / "src/server.py").write_text(NOTES)

@@ -138,6 +138,28 @@ def half_run_job() -> None:
         assert "REPAIRED" in said and sql(project, "select count(*) from orders") == "2", said
 
 
+def data_in_container() -> None:
+    """The risk outlasts a corrected mount. Its step needs an answer, overwrites nothing, and keeps the rows."""
+    answer = f"echo y | timeout 400 {TERMINAL} $LT fix --apply"
+    on_volume = "docker compose run --rm -T -u 0 db"
+    with stack("exposed", "") as project:
+        project.run("sed -i s,data:/var/lib/postgresql/data,data:/data, compose.yaml")
+        start(project)
+        sql(project, "insert into orders values (1)")
+        project.run("sed -i s,data:/data,data:/var/lib/postgresql/data, compose.yaml")
+        report = " ".join(project.run("$LT", timeout=60).split())
+        assert "Do not recreate db" in report and "fix --apply" in report and "up -d" not in report, report
+        assert "NOT APPLIED" in project.run("$LT fix --apply --yes --repair-cluster")
+        project.run(f"{on_volume} touch /var/lib/postgresql/data/older")
+        assert "The old container was started again" in project.run(answer)
+        project.run(f"{on_volume} rm /var/lib/postgresql/data/older")
+        project.run("$LT", timeout=60)
+        said = project.run(answer)
+        project.run(f"docker compose down && docker volume rm $(docker volume ls -qf name={project.name}-db-1-before)")
+        start(project)
+        assert "\nREPAIRED" in said and sql(project, "select count(*) from orders") == "1", said
+
+
 def dependent_job() -> None:
     """A typing error is corrected without a question, and the job behind the restart stays finished."""
     compose = f"""services:
@@ -371,7 +393,7 @@ def container_files() -> None:
 if __name__ == "__main__":
     require_images()
     cases = (
-        nested_folder, other_tenant, test_host, restricted_user, default_password, half_run_job, dependent_job,
+        nested_folder, other_tenant, test_host, restricted_user, default_password, half_run_job, data_in_container, dependent_job,
         shared_anchor, forgotten_client, stopped_server, other_project, bundle_script, corrected_variable,
         missing_semicolon, low_limit, workaround, replicas, untried_route, unopened_port, exec_process,
         container_files,

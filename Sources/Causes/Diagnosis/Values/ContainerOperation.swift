@@ -35,6 +35,7 @@ package struct ContainerOperation: Equatable, Sendable {
     case keepCopy(path: String?, target: String)
     /// Copies a volume to the one that the edited file mounts at the path, compares, and recreates.
     case moveVolume(String, path: String)
+    indirect case moveData(DataMove)
     /// Part of a command that works on the service's volumes from another container.
     case useVolumes
     /// Part of a command that checks the result of the repair.

@@ -31,7 +31,7 @@ struct OperationTable {
   private func concerns(of operation: ContainerOperation, in remedy: Remedy) -> [Concern] {
     let name = operation.service.service
     switch operation.action {
-    case .recreate, .restart, .stop, .moveVolume:
+    case .recreate, .restart, .stop, .moveVolume, .moveData:
       return evidence.isUp(name) ? interrupting(name, in: remedy) : repeating(name)
     case .start, .create:
       return operation.startedIfDown.filter { !evidence.isUp($0) }.flatMap(repeating)

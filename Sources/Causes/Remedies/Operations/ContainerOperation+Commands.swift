@@ -17,6 +17,13 @@ extension ContainerOperation {
   {
     var calls: [Call] = []
     for operation in operations {
+      if case .moveData(let move) = operation.action {
+        guard let options = operation.invocation?.options(isAbsolute: isAbsolute),
+          let own = move.calls(for: operation.service, compose: ["compose"] + options)
+        else { return nil }
+        calls += own.map { words in Call(words: words) }
+        continue
+      }
       guard let call = operation.call(isAbsolute: isAbsolute) else { return nil }
       calls += operation.removal(isAbsolute: isAbsolute)
       if let last = calls.indices.last, calls[last].words == call.words {
@@ -123,7 +130,7 @@ extension ContainerOperation {
     case .changeMode(let mode, let path): return asRoot("chmod", mode, path, prefix)
     case .run(let arguments):
       return Call(words: prefix + ["exec", invocation == nil ? "-i" : "-T", name] + arguments)
-    case .copyOut, .moveVolume, .update, .useVolumes, .verify: return nil
+    case .copyOut, .moveVolume, .moveData, .update, .useVolumes, .verify: return nil
     }
   }
 

@@ -37,12 +37,21 @@ struct RecreationRisk {
 
   /// A warning if a new container would lose the data, or not find it.
   private func inContainer(_ service: ComposeService) -> String? {
+    if let known = evidence.stack[service.name],
+      let data = ExposedData(of: known, in: project, evidence.findings), data.isMountWritten
+    {
+      return data.warning
+    }
     let path =
       evidence.findings.all.lazy.filter { $0.subject?.name == service.name }
       .compactMap { $0.values["in-container"]?.first }.first
       ?? unmountedData(of: service.name)
     if let path { return "A new container of \(service.name) loses the data in \(path)." }
-    // These servers find their data by their node name, which defaults to the container's id.
+    return lostName(of: service)
+  }
+
+  /// A warning for a server that finds its data by a node name, which defaults to the container's id.
+  func lostName(of service: ComposeService) -> String? {
     let variable = ["rabbitmq": "RABBITMQ_NODENAME", "weaviate": "CLUSTER_HOSTNAME"]
     guard let name = variable[evidence.stack[service.name]?.product ?? ""],
       service.hostname == nil, service[environment: name] == nil

@@ -31,7 +31,7 @@ package struct SiteAdvice {
     return result
   }
 
-  private func adapted(_ written: Remedy) -> Remedy {
+  package func adapted(_ written: Remedy) -> Remedy {
     var remedy = site.hasFiles ? written : withoutFiles(written)
     remedy.obstacles += SiteObstacles(stack: stack, model: model).obstacles(to: remedy)
     remedy.steps = remedy.steps.map(commands.rewritten)

@@ -48,7 +48,8 @@ package struct ImageTags: ImageKeeping {
       services.contains(container.service) && !container.isOneOff
     }
     return containers.distinct(by: \.image).map { container in
-      let name = "\(Self.repository):\(project.prefix(64))-\(UUID().uuidString.prefix(8).lowercased())"
+      let name =
+        "\(Self.repository):\(project.prefix(64))-\(UUID().uuidString.prefix(8).lowercased())"
       let isKept = stamp(ofImageOf: container).map { image in tag(image, as: name) } ?? false
       return KeptImage(name: container.image, tag: isKept ? name : nil)
     }

@@ -14,10 +14,12 @@ extension RepairEngine {
     var entry = FixJournal.Entry(
       project: site.name, folder: site.folder, files: try files(of: remedy),
       title: redacted(remedy.title), session: session,
-      changesImage: remedy.changes.contains { $0.path == "image" }, isFinal: remedy.isFinal)
+      changesImage: remedy.changes.contains { $0.path == "image" },
+      isFinal: remedy.isFinal || remedy.dataMove != nil)
     noteCommands(of: remedy, in: &entry)
     let proof = RepairProof(of: remedy, before: diagnosis)
     open.append(Attempt(remedy: remedy, record: try journal.begin(entry), proof: proof))
+    if let move = remedy.dataMove { return try carryOut(move, of: remedy) }
     keepImages(replacedBy: remedy)
     let verdict = try carryOut(remedy.plan, of: remedy)
     guard verdict.end.outcome == .notRepaired else { return verdict }
@@ -47,7 +49,9 @@ extension RepairEngine {
 
   private func noteBuiltImages() {
     guard var images = open.last?.record.entry.images else { return }
-    for index in images.indices { images[index].successor = journal.images.id(of: images[index].name) }
+    for index in images.indices {
+      images[index].successor = journal.images.id(of: images[index].name)
+    }
     journal.update(&open[open.count - 1].record) { entry in entry.images = images }
   }
 

@@ -1,5 +1,6 @@
 import Basics
 import Diagnosis
+import Docker
 import Findings
 import Remedies
 import StackModel
@@ -45,7 +46,8 @@ extension RepairEngine {
       let hasServed = diagnosis.requests(of: name).contains { request in request.outcome == .done }
       let ownServing = hasServed || !diagnosis.troubled.contains(name) ? [name] : []
       for serving in ownServing + operation.service.sharers {
-        restart.effect.add(.init("A restart of \(serving) cuts off the work that it has in progress."))
+        restart.effect.add(
+          .init("A restart of \(serving) cuts off the work that it has in progress."))
       }
     }
     return restart

@@ -67,7 +67,8 @@ extension RepairEngine {
     for image in attempt.record.entry.images ?? [] where attempt.isComplete || image.tag != nil {
       guard journal.images.restore(image) else {
         let commands = attempt.record.entry.commands.joined(separator: "; ")
-        throw failure("The former image of \(image.name) is gone. To build your text, run: \(commands)")
+        throw failure(
+          "The former image of \(image.name) is gone. To build your text, run: \(commands)")
       }
       note("restored the image \(image.name)")
     }

@@ -56,6 +56,8 @@ package final class RepairEngine {
     var lock: AnyObject?
     defer { withExtendedLifetime(lock) {} }
     var end: RepairResult
+    result.isPreventive =
+      !diagnosis.isBroken && diagnosis.assessment.remedies.contains(where: diagnosis.isSafeguard)
     do {
       lock = try journal.lock(site.folder)
       let unfinished = journal.records(of: site.folder, suffix: FixJournal.openSuffix)

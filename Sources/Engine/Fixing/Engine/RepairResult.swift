@@ -36,6 +36,8 @@ package struct RepairResult: Sendable {
   package var rollbackSigns: [String] = []
   /// What worked before the repair, and does not even after the rollback.
   package var rollbackLoss: String?
+  /// Whether the stack had only a risk, so that nothing is broken if the repair is declined.
+  package var isPreventive: Bool = false
   /// Whether an attempt has ended a fault before the outcome came about.
   package var hasProgress: Bool = false
   /// Why edits that have not helped are still in the files or the containers.

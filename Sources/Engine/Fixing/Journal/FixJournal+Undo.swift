@@ -29,7 +29,9 @@ extension FixJournal {
     let isFinal = own.contains { $0.entry.isFinal == true }
     guard !edits.isEmpty, !isFinal else {
       var reason = "the last repair, \(last.name), "
-      reason += isFinal ? "changed a cluster and cannot be undone" : "has left no edit to undo"
+      reason +=
+        isFinal
+        ? "moved data or changed a cluster and cannot be undone" : "has left no edit to undo"
       if isFinal {
         reason +=
           ". Keep its edits. If it has not finished, `logtriage fix --apply` goes on with it"

@@ -46,7 +46,7 @@ package struct FixJournal {
     var session: String?
     /// Whether an edit may name another image, whose program may have converted the data.
     var changesImage: Bool?
-    /// Whether it repairs a cluster, whose nodes would split again with their old settings.
+    /// Whether the old settings would split a cluster again, or lose data that was moved.
     var isFinal: Bool?
     var targets: [Target]?
     /// The images that ran before a build, and the commands that do with them in place of one.

@@ -13,7 +13,9 @@ struct UndoCommands {
 
   init(_ records: [FixJournal.Record], builds: Bool, _ environment: [String: String]) {
     let entries = records.map(\.entry).filter { !$0.commands.isEmpty }
-    commands = entries.flatMap { entry in builds ? entry.commands : entry.commandsWithoutBuild ?? entry.commands }.distinct()
+    commands = entries.flatMap { entry in
+      builds ? entry.commands : entry.commandsWithoutBuild ?? entry.commands
+    }.distinct()
     guard let project = entries.first?.project,
       entries.contains(where: { $0.targets?.isEmpty != true })
     else { return }

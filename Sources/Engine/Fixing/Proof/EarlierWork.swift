@@ -35,8 +35,10 @@ struct EarlierWork: Codable {
     routes = before.requests.compactMap { request in
       // In other services, what has not succeeded since the fault began may be a part of it.
       let start = before.container(of: request.service)?.state.started
-      let earliest = [onset, restarted.contains(request.service) ? start : nil].compactMap(\.self)
-      guard request.outcome == .done, request.time >= earliest.min() ?? request.time,
+      let isSinceOnset = request.time >= onset ?? request.time
+      let isOfChangedRun =
+        restarted.contains(request.service) && request.time >= start ?? request.time
+      guard request.outcome == .done, isSinceOnset || isOfChangedRun,
         !failed.contains(request.route, of: request.service)
       else { return nil }
       return Route(service: request.service, name: request.route, wasRefused: request.refusals > 0)
@@ -80,7 +82,8 @@ struct EarlierWork: Codable {
   func sentences(in now: FixDiagnosis, since change: Timestamp) -> [String] {
     let confirmed = ownRoutes.filter { route in hasSucceeded(route, in: now, since: change) }
     return ProofResult.sentence("Still succeeds", names(of: confirmed))
-      + ProofResult.sentence("Succeeded before, and not seen since", unconfirmed(in: now, since: change))
+      + ProofResult.sentence(
+        "Succeeded before, and not seen since", unconfirmed(in: now, since: change))
   }
 
   private var ownRoutes: [Route] { routes.filter { route in restarted.contains(route.service) } }

@@ -127,7 +127,8 @@ struct FailedWork: Codable {
     let ofRefused = recoveries(of: refused, in: now, since: change)
     if ofRefused[.recovered] == nil { open.merge(ofRefused, uniquingKeysWith: +) }
     let failing = Self.sentence("Still failing", open[.failing])
-    let untried = Self.sentences(onUntried: open[.untried] ?? [], in: now) + silence(in: now, since: change)
+    let untried =
+      Self.sentences(onUntried: open[.untried] ?? [], in: now) + silence(in: now, since: change)
     guard failing.isEmpty, untried.isEmpty else {
       return ProofResult(state: failing.isEmpty ? .untried : .failing, sentences: failing + untried)
     }
@@ -169,7 +170,8 @@ struct FailedWork: Codable {
     let histories = Self.histories(of: items, in: now)
     return Dictionary(grouping: items) { item in
       if now.status(of: item.service)?.state == .completed { return .recovered }
-      return histories[item.service]?.recovery(of: item.work, since: change, after: item.failures) ?? .untried
+      return histories[item.service]?.recovery(of: item.work, since: change, after: item.failures)
+        ?? .untried
     }
   }
 

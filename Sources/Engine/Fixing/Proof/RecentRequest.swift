@@ -14,7 +14,8 @@ struct RecentRequest: Sendable {
       let refusals = entries.map(\.refusals.count).reduce(0, +)
       let answers = entries.flatMap(\.responses).compactMap { answer in
         answer.last.map { time in
-          Self(service: service, route: route, outcome: answer.outcome, time: time, refusals: refusals)
+          Self(
+            service: service, route: route, outcome: answer.outcome, time: time, refusals: refusals)
         }
       }
       // The responses are sorted by status, and of two at one time the worse counts.

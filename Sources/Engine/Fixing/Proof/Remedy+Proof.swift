@@ -10,14 +10,18 @@ extension Remedy {
   var editsProgram: Bool {
     guard author == .rule else { return true }
     return files.contains { file in
-      let isSettings = ConfigurationFile.matches(file.path) || [".env", ".yml", ".yaml"].contains { mark in file.path.contains(mark) }
+      let isSettings =
+        ConfigurationFile.matches(file.path)
+        || [".env", ".yml", ".yaml"].contains { mark in file.path.contains(mark) }
       return !isSettings && Self.lines(of: file.before) != Self.lines(of: file.after)
     }
   }
 
   /// Whether it gets a failed build to pass with fewer commands that can fail.
   var skipsBuildStep: Bool {
-    guard operations.contains(where: { operation in operation.action == .build }) else { return false }
+    guard operations.contains(where: { operation in operation.action == .build }) else {
+      return false
+    }
     return files.contains { file in
       Self.buildCommandCount(in: file.after) < Self.buildCommandCount(in: file.before)
     }
@@ -28,7 +32,9 @@ extension Remedy {
     var count = 0
     for line in text.split(separator: "\n") {
       let parts = line.split(maxSplits: 1, whereSeparator: \.isWhitespace).map(String.init)
-      guard parts.count == 2, ["RUN", "COPY", "ADD"].contains(parts[0].uppercased()) else { continue }
+      guard parts.count == 2, ["RUN", "COPY", "ADD"].contains(parts[0].uppercased()) else {
+        continue
+      }
       count += parts[1].split(separator: "&&").count { command in
         !ShellStatus.isAlwaysZero(String(command))
       }

@@ -3,6 +3,7 @@ import Diagnosis
 import Docker
 import Findings
 import Redaction
+import Remedies
 
 /// What a stack has to show after a change: its failed work recovers, and its other work goes on.
 ///
@@ -59,7 +60,9 @@ struct RepairProof: Codable {
   ///   - settled: The time up to which a failure may stem from the restart itself.
   ///   - seconds: The time that has passed since the change.
   /// - Returns: What the look shows.
-  func result(in now: FixDiagnosis, since change: Timestamp, settled: Timestamp, after seconds: Double)
+  func result(
+    in now: FixDiagnosis, since change: Timestamp, settled: Timestamp, after seconds: Double
+  )
     -> ProofResult
   {
     if let loss = earlier.loss(in: now, settled: settled) {

@@ -19,7 +19,9 @@ package struct RepairStatus: Sendable {
   /// For so long after a start, a failed request may stem from the restart itself.
   private static let settlingSeconds: Int64 = 2
 
-  init(of stored: ProofStore.Entry, in now: FixDiagnosis, _ workspace: Workspace?, at time: Timestamp) {
+  init(
+    of stored: ProofStore.Entry, in now: FixDiagnosis, _ workspace: Workspace?, at time: Timestamp
+  ) {
     var proof = stored.proof
     proof.keepServices(Set(now.containers.map(\.service)))
     let starts = proof.serviceNames.compactMap { name in now.container(of: name)?.state.started }
@@ -28,7 +30,9 @@ package struct RepairStatus: Sendable {
       in: now, since: change, settled: change.adding(seconds: Self.settlingSeconds),
       after: time.seconds(since: change))
     let opening = now.starting.union(proof.earlier.closedServers(in: now))
-    let failing = proof.serviceNames.compactMap(now.status).first { status in status.state == .failing }
+    let failing = proof.serviceNames.compactMap(now.status).first { status in
+      status.state == .failing
+    }
     if let name = opening.intersection(proof.serviceNames).min() {
       result = ProofResult(state: .untried, sentences: ["\(name) has not finished its start."])
     } else if let failing, [.recovered, .untried].contains(result.state) {
@@ -56,7 +60,8 @@ extension BundleReading {
     guard isFaulty || stored != nil else { return nil }
 
     let now = FixDiagnosis(self, isRunning: true, redacts: false)
-    let status = stored.map { entry in RepairStatus(of: entry, in: now, outcome.workspace, at: time) }
+    let status = stored.map { entry in RepairStatus(of: entry, in: now, outcome.workspace, at: time)
+    }
     if status?.proof.state == .recovered, outcome.workspace?.isWhole != false {
       store.remove()
       stored = nil

@@ -24,10 +24,13 @@ package struct SavedEdit: Equatable, Sendable {
     }
   }
 
-  static func all(since time: Timestamp, in workspace: Workspace?, _ containers: [ContainerInspection])
+  static func all(
+    since time: Timestamp, in workspace: Workspace?, _ containers: [ContainerInspection]
+  )
     -> [SavedEdit]
   {
-    let edits = containers.filter { container in !container.isOneOff }.flatMap { container -> [SavedEdit] in
+    let edits = containers.filter { container in !container.isOneOff }.flatMap {
+      container -> [SavedEdit] in
       guard let known = workspace?.services[container.service] else { return [] }
       return known.files.filter { file in file.saved > time }.compactMap { file in
         state(of: file, in: container, known).map { state in

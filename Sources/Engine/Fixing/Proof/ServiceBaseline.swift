@@ -19,7 +19,8 @@ struct ServiceBaseline: Codable {
     let container = before.container(of: name)
     self.name = name
     program = mayEditProgram ? nil : container?.programHash
-    failedHealthCheck = container?.hasProcess == true && container?.state.health?.status == "unhealthy"
+    failedHealthCheck =
+      container?.hasProcess == true && container?.state.health?.status == "unhealthy"
     isServer = before.listens(name) == true || container?.publishesTCP == true
   }
 
@@ -50,8 +51,11 @@ struct ServiceBaseline: Codable {
     if isServer, now.listens(name) == false { return nil }
     if now.check(of: name)?.peers?.isEmpty == false { return "\(name) is connected to a server." }
     guard hasLogged else { return nil }
-    if isSameProgram { return "\(name) runs the same program, and its new log lines show no fault." }
-    return logsWork(in: now, since: container.state.started) ? "\(name) logs work, and no fault." : nil
+    if isSameProgram {
+      return "\(name) runs the same program, and its new log lines show no fault."
+    }
+    return logsWork(in: now, since: container.state.started)
+      ? "\(name) logs work, and no fault." : nil
   }
 
   /// Any program can print a banner; work is a request, a job, or a line that comes again.
@@ -60,13 +64,17 @@ struct ServiceBaseline: Codable {
       request.service == name && request.outcome == .done && request.time >= start ?? request.time
     }
     guard !hasServed, let activity = now.activities[name] else { return hasServed }
-    guard let start, let last = WorkHistory(activity).lastTaskLine(after: 0)?.time else { return false }
+    guard let start, let last = WorkHistory(activity).lastTaskLine(after: 0)?.time else {
+      return false
+    }
     return last.seconds(since: start) > Self.startLag
   }
 }
 
 extension ContainerInspection {
-  var publishesTCP: Bool { publishedPorts.contains { port in port.containerPort.hasSuffix("/tcp") } }
+  var publishesTCP: Bool {
+    publishedPorts.contains { port in port.containerPort.hasSuffix("/tcp") }
+  }
 
   fileprivate var programHash: UInt64 {
     FNV.hash(([imageID] + entrypoint + command).joined(separator: "\n").utf8)

@@ -74,6 +74,7 @@ final class FixSession: RepairUser {
       return Self.answer("Type yes to interrupt the cluster of \(project): ") == "yes"
     }
     return switch remedy.effect.kind {
+    case .needsAnswer where remedy.dataMove != nil: Self.confirms("\(remedy.title) in \(project)?")
     case .needsAnswer where remedy.effect.isWorkaround:
       Self.confirms("Apply this workaround to \(project)?")
     case .corrects, .needsAnswer, .interruptsCluster:
@@ -103,6 +104,7 @@ final class FixSession: RepairUser {
     case .noRemedy(let isBroken): status = isBroken ? .found : .nothingFound
     case .notApplied:
       show("NOT APPLIED", "Nothing \(result.done.isEmpty ? "" : "more ")was changed.")
+      if result.isPreventive { status = .nothingFound }
     case .repaired:
       show("REPAIRED", text)
       status = result.otherFault == nil ? .nothingFound : .found

@@ -149,6 +149,7 @@ struct FixSource {
       options.looksBesideBundle = looksBesideBundle
       var reading = try knowledge.analyze(sources, options, terminal: terminal)
       if isReviewed { reading.keepIncidents(terminal.environment) }
+      reading.offerSafeguards()
       if isReviewed { reading.reviewRemedies(terminal.environment, isStrict: true) }
       var diagnosis = FixDiagnosis(reading, isRunning: isRunning, redacts: redacts)
       diagnosis.untrusted = knowledge.untrustedCauses(among: diagnosis.assessment.causes)

@@ -11,7 +11,9 @@ extension ToolAnswer {
     else { return }
     let result = ([status.proof.state.headline] + status.proof.sentences).joined(separator: " ")
     // The proof numbers its placeholders by itself.
-    let items = [Placeholder.masking(result).text] + status.edits.map { edit in reading.redactor.redact(edit.sentence) }
+    let items =
+      [Placeholder.masking(result).text]
+      + status.edits.map { edit in reading.redactor.redact(edit.sentence) }
     let section = Section(
       title: "Since the fault was first seen", items: items, more: "call stack", hasPriority: true)
     sections.insert(section, at: min(1, sections.count))

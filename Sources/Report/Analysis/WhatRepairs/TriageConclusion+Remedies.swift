@@ -27,6 +27,20 @@ extension TriageConclusion {
     return advice
   }
 
+  /// Decides what ends the risks to data, as long as no fault comes first.
+  func safeguards(for explained: ExplainedStack, of stack: ExaminedStack) -> [Remedy] {
+    let diagnosis = explained.diagnosis
+    guard diagnosis.risks.contains(where: \.isAboutData), diagnosis.verdict != .faulty,
+      let planner = planner(stack, remedyEvidence(stack, explained))
+    else { return [] }
+    let all = DataRisks(stack, diagnosis.base).safeguards(in: diagnosis, planner) { planned in
+      var preventive = explained
+      preventive.diagnosis = planned
+      return remedies(for: preventive, of: stack)
+    }
+    return all.map(SiteAdvice(diagnosis.base.stack, stack.model).adapted)
+  }
+
   private func remedyEvidence(_ stack: ExaminedStack, _ explained: ExplainedStack) -> RemedyEvidence
   {
     let (evidence, base) = (stack.evidence, explained.diagnosis.base)

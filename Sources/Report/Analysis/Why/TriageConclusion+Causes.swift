@@ -41,6 +41,7 @@ extension TriageConclusion {
       diagnosis.entries[index].score.facts += OperatingCauses(stack: observed).facts(on: cause)
     }
     diagnosis.risks += assessed.ignoredSettings
+    DataRisks(stack, base).add(to: &diagnosis)
     let decisive = Self.decisive(assessed, for: diagnosis)
     var explained = ExplainedStack(
       diagnosis: diagnosis, decisive: decisive,

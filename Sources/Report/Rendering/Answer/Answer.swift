@@ -105,7 +105,8 @@ struct Answer {
   }
 
   private static func remark(_ risk: Risk) -> Remark {
-    let text = risk.isPending ? risk.explanation : Prose.sentences(risk.explanation, fitting: 110)
+    let isWhole = risk.isPending || risk.isAboutData || risk.command != nil
+    let text = isWhole ? risk.explanation : Prose.sentences(risk.explanation, fitting: 110)
     return Remark(label: .risk, text: "\(text) [\(risk.id)]", command: risk.command)
   }
 

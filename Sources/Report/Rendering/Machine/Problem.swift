@@ -59,7 +59,9 @@ extension TriageReport {
     return causes + unexplained + (isUntold ? [faultWithoutCause] : [])
       + assessment.risks.map { risk in
         Problem(
-          id: risk.id, title: risk.explanation, text: risk.explanation, level: .note, subjects: [],
+          id: risk.id, title: risk.explanation,
+          text: risk.explanation + (risk.command.map { "\nRun: \($0)" } ?? ""), level: .note,
+          subjects: [],
           evidence: risk.evidence.compactMap { byID[$0] }, properties: ["kind": "risk"])
       }
   }

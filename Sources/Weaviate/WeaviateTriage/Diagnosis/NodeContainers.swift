@@ -130,7 +130,7 @@ struct NodeContainers {
     let id = "compose/weaviate/data-path-not-on-volume"
     guard let written = layout.members.first(where: { $0.service == container.service })?.dataPath,
       found.finding(id, about: .service(container.service)) == nil,
-      let path = dataPath(container), path != written,
+      let path = dataPath(container),
       !container.mounts.contains(where: { path.isWithin($0.destination) })
     else { return nil }
     var finding = finding(
@@ -139,7 +139,7 @@ struct NodeContainers {
       values: [
         "path": [path], "in-container": [path], "mounts": [written],
         "hint": [
-          "The compose file has \(written), but the containers are older and still keep "
+          "The compose file has \(written) on a volume, but the containers are older and still keep "
             + "their data in \(path): `docker compose up -d` would delete it."
         ],
       ])

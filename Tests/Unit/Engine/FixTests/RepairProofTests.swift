@@ -1,11 +1,12 @@
-@testable import Diagnosis
-@testable import Docker
-@testable import Findings
-@testable import Fixing
 import Foundation
 import Intake
 import Redaction
 import Testing
+
+@testable import Diagnosis
+@testable import Docker
+@testable import Findings
+@testable import Fixing
 
 @Suite struct RepairProofTests {
   private static let change = Timestamp(nanoseconds: 100_000_000_000)
@@ -29,7 +30,8 @@ import Testing
     look.containers[0].healthcheck = check.map { test in ["CMD-SHELL", test] } ?? []
     var activity = Activity()
     for (index, answer) in answers.enumerated() {
-      let place = Occurrence(record: index + 1, line: 1, time: start.adding(seconds: Int64(index + 1)))
+      let place = Occurrence(
+        record: index + 1, line: 1, time: start.adding(seconds: Int64(index + 1)))
       activity.addRequest(
         status: answer.status, hash: answer.route, segments: 1, at: place,
         route: { "GET /\(answer.route)" }, sample: { Evidence(source: "") })
@@ -41,8 +43,10 @@ import Testing
   }
 
   /// The proof passes through its stored form, as it does between two commands.
-  private static func result(from before: FixDiagnosis, to now: FixDiagnosis) throws -> ProofResult {
-    let stored = try JSONEncoder().encode(RepairProof(of: FakeRepairSite.remedy("a"), before: before))
+  private static func result(from before: FixDiagnosis, to now: FixDiagnosis) throws -> ProofResult
+  {
+    let stored = try JSONEncoder().encode(
+      RepairProof(of: FakeRepairSite.remedy("a"), before: before))
     return try JSONDecoder().decode(RepairProof.self, from: stored)
       .result(in: now, since: change, settled: change, after: 60)
   }
@@ -51,7 +55,9 @@ import Testing
     ("serve", true, ProofResult.State.recovered), ("serve", false, .untried),
     ("echo started; sleep infinity", true, .untried),
   ])
-  func aBannerProvesOnlyTheSameProgram(command: String, hasBanner: Bool, state: ProofResult.State) throws {
+  func aBannerProvesOnlyTheSameProgram(command: String, hasBanner: Bool, state: ProofResult.State)
+    throws
+  {
     let now = try Self.look(.healthy, command: command, hasBanner: hasBanner)
     #expect(try Self.result(from: Self.look(.failing, status: "exited"), to: now).state == state)
   }
@@ -62,10 +68,12 @@ import Testing
     #expect(try Self.result(from: Self.look(.failing, status: "exited"), to: now).state == state)
   }
 
-  @Test(arguments: [
-    ("curl -f localhost:8000 || exit 1", ProofResult.State.recovered), (nil, .harmed),
-    ("exit 0", .harmed), ("curl -f localhost || true", .harmed), ("echo ruok | nc app 2181", .recovered),
-  ])
+  @Test(
+    arguments: [
+      ("curl -f localhost:8000 || exit 1", ProofResult.State.recovered), (nil, .harmed),
+      ("exit 0", .harmed), ("curl -f localhost || true", .harmed),
+      ("echo ruok | nc app 2181", .recovered),
+    ] as [(String?, ProofResult.State)])
   func aFailedHealthCheckHasToPass(check: String?, state: ProofResult.State) throws {
     let before = try Self.look(.failing, check: "curl -f localhost")
     let now = try Self.look(.healthy, check: check, hasBanner: true)
@@ -112,13 +120,18 @@ import Testing
     (Workspace.File.Role.built, Int64(-20), SavedEdit.State.deployed), (.built, -5, .needsBuild),
     (.mounted, -5, .deployed), (.mounted, 5, .mounted), (.settings, 5, .needsRecreation),
   ])
-  func anEditIsDeployedByWhatFollowsIt(role: Workspace.File.Role, second: Int64, state: SavedEdit.State) throws {
+  func anEditIsDeployedByWhatFollowsIt(
+    role: Workspace.File.Role, second: Int64, state: SavedEdit.State
+  ) throws {
     var known = Workspace.Service()
     known.imageTime = Self.change.adding(seconds: -10)
-    known.files = [Workspace.File(path: "a", role: role, saved: Self.change.adding(seconds: second))]
+    known.files = [
+      Workspace.File(path: "a", role: role, saved: Self.change.adding(seconds: second))
+    ]
     var workspace = Workspace(folder: "")
     workspace.services["app"] = known
-    let edits = SavedEdit.all(since: Timestamp(nanoseconds: 0), in: workspace, try Self.look(.healthy).containers)
+    let edits = SavedEdit.all(
+      since: Timestamp(nanoseconds: 0), in: workspace, try Self.look(.healthy).containers)
     #expect(edits.map(\.state) == [state])
   }
 }

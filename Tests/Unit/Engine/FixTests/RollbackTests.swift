@@ -1,8 +1,9 @@
+import StackModel
+import Testing
+
 @testable import Collecting
 @testable import Diagnosis
 @testable import Fixing
-import StackModel
-import Testing
 
 /// The names and ids of an engine's images.
 final class FakeImages: ImageKeeping {
