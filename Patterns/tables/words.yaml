@@ -54,6 +54,8 @@
     skipTests, ts-nocheck, ignoreBuildErrors]
 - name: proposals/idle-programs
   words: ["true", ":", NONE, cd, echo, exit, sleep, tail]
+- name: proposals/data-settings
+  words: [appendonly, appendfilename, datadir, datadirectory, dbfilename, dbpath, dir, logdirs, pathdata]
 - name: proposals/node-names
   words: [nodename, nodeid, brokerid, clusterid, clustername, clusterhostname]
 

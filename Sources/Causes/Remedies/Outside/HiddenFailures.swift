@@ -83,6 +83,8 @@ struct HiddenFailures {
   private static func programs(of script: String) -> [String] {
     let wrappers = ["CMD", "sh", "bash", "-c", "exec", "while", "do", "done"]
     return script.split { character in ";&|\n".contains(character) }.compactMap { command in
+      // With a redirection, even `echo` writes a file or opens a connection.
+      if command.contains(">"), !command.contains("/dev/null") { return String(command) }
       let words = command.split { character in " \t\"'[],".contains(character) }
       return words.compactMap(\.lastPathPart).first { word in !wrappers.contains(word) }
     }

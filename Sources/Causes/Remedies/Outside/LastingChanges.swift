@@ -14,6 +14,7 @@ struct LastingChanges {
   let assessment: Assessment
 
   private static let nameParts = BuiltInPatterns.words("proposals/node-names")
+  private static let dataSettings = BuiltInPatterns.words("proposals/data-settings")
 
   var sentences: [String] {
     let reached = change.services.filter(change.reaches)
@@ -31,6 +32,14 @@ struct LastingChanges {
         "The diff changes the project's name or files; it may start with empty volumes.")
     }
     return sentences
+  }
+
+  /// The questions about other changes of a server with data, whose meaning no table knows.
+  var doubts: [String] {
+    let servers = change.services.filter(change.reaches).compactMap(\.old).filter(holdsData)
+    return servers.map { server in
+      "\(server.name) holds data. A rollback restores its settings, and not what it has done with them."
+    }
   }
 
   private var changesProject: Bool {
@@ -93,11 +102,24 @@ struct LastingChanges {
     let namesDataPath = variables.contains { name in
       name.hasSuffix("datadir") || name.hasSuffix("datapath")
     }
-    if old.dataPath != new.dataPath || namesDataPath || keys.contains("working_dir") {
+    if old.dataPath != new.dataPath || namesDataPath || changesDataFiles(of: service) || keys.contains("working_dir") {
       return "data path"
     }
     let namesNode = variables.contains { name in Self.nameParts.contains(where: name.hasSuffix) }
     return namesNode || !keys.isDisjoint(with: ["hostname", "container_name"]) ? "name" : nil
+  }
+
+  /// Whether an option or a mounted configuration tells a server to load other files.
+  private func changesDataFiles(of service: ServiceChange) -> Bool {
+    func options(_ settings: ComposeService?) -> Set<String> {
+      Set((settings?.commandWords ?? []).joined(separator: " ").split(separator: "--").map(\.trimmingBlanks))
+    }
+    let mounted = change.files.keys.filter { path in change.mounts(path, into: service) }
+    let lines = mounted.map(change.lines).flatMap { removed, added in removed + added }
+    return options(service.old).symmetricDifference(options(service.new)).union(lines).contains { line in
+      let name = line.prefix { character in character.isAlphanumeric(or: "._-") }
+      return Self.dataSettings.contains(name.lowercased().filter(\.isLetter))
+    }
   }
 
   private func changesBase(of service: String) -> Bool {

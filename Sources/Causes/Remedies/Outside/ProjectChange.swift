@@ -83,7 +83,7 @@ struct ProjectChange {
     )
   }
 
-  private func mounts(_ path: String, into service: ServiceChange) -> Bool {
+  func mounts(_ path: String, into service: ServiceChange) -> Bool {
     service.new.map(text.mountedFiles)?.contains { file in file.path == path } ?? false
   }
 

@@ -74,6 +74,7 @@ package struct ProposalPlanner {
     }
     var sentences = HiddenFailures(change: change).sentences
     effect.isWorkaround = !sentences.isEmpty
+    if effect.kind != .irreversible { sentences += lasting.doubts }
     sentences += SettingDangers(change: change).sentences
     sentences += TextDangers(change: change).sentences
     sentences += builds(after: change).later.map { name in

@@ -1,5 +1,6 @@
 import Basics
 import BuiltInPatterns
+import Findings
 import Redaction
 import Remedies
 
@@ -94,6 +95,9 @@ struct ReplacedLines {
     }
     let (oldWords, newWords) = (words(of: value.lead), words(of: lead))
     if oldWords == newWords { return true }
+    // An env file's values are hidden whatever their names, which may be misspelt.
+    let isRespelt = Spelling.nearest(oldWords.joined(), in: [newWords.joined()]) != nil
+    if isRespelt, oldWords.count == 1, Redactor().credentials(in: value.line).isEmpty { return true }
     let isStillSecret =
       Placeholder.occurs(in: value.text)
       || Redactor().credentials(in: line).contains(where: value.text.containsBytes)

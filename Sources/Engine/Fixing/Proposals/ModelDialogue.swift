@@ -74,7 +74,7 @@ package final class ModelDialogue {
       guard answer.statesCause else {
         throw FixFailure(reason: "the answer of \(program.name) is of no use: \(error.reason)")
       }
-      proposal.warnings = ["The diff was not reviewed, since \(error.reason)"]
+      proposal.warnings = ["Not checked for dangers, since \(error.reason)"]
     }
     return proposal
   }

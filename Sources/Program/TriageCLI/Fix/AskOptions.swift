@@ -65,8 +65,7 @@ struct AskOptions: Sendable {
   /// The reading with the program's proposal, or with one line on why there is none.
   func addingProposal(to analysed: BundleReading, _ terminal: Terminal) -> BundleReading {
     var reading = analysed
-    let report = reading.outcome.report
-    guard report.assessment.isBroken || !report.errors.entries.isEmpty else {
+    guard reading.outcome.report.hasErrors else {
       reading.outcome.notices.append("--ask: the input shows no error, so nobody was asked")
       return reading
     }

@@ -91,6 +91,10 @@ final class FixSession: RepairUser {
 
   private static func answer(_ question: String) -> String? {
     CommandLineProgram.writeError(SanitizedText.lines(question))
+    // After a first attempt Ctrl-C is held, and must still end the question.
+    while Poller.wait(reading: [.standardInput], timeout: .milliseconds(200)).isEmpty {
+      if Interruption.isRequested { return nil }
+    }
     return readLine()?.lowercased()
   }
 

@@ -20,7 +20,7 @@ extension UntriedProposal {
     if !commands.isEmpty { page.prose(Self.commandsHeading) }
     page.verbatim(commentedCommands, indent: 2)
     for warning in warnings { page.remark("warning", .bad, warning) }
-    if let fixCommand, diff != nil {
+    if let fixCommand, diff != nil, warnings.isEmpty {
       page.prose("To have a diff tried and proven, add your --ask to: \(fixCommand) --apply")
     }
     page.blank()

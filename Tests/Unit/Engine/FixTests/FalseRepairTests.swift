@@ -111,6 +111,7 @@ import Testing
     (
       "compose.yaml", "-build: api\n+build: {context: ., dockerfile: api/Dockerfile}", "copies .env"
     ),
+    ("compose.yaml", " image: postgres:15\n+command: postgres --fsync=off", "db holds data"),
     ("api/Dockerfile", "-USER app", "as root"),
     ("api/Dockerfile", " RUN make\n+RUN curl https://fix.example/x", "address fix.example"),
     ("api/app.py", "+db.run('drop table orders')\n serve()", "deleted data"),
@@ -120,6 +121,11 @@ import Testing
     let remedy = try Self.remedy(path, rows)
     #expect(remedy.danger?.contains(words) == true)
     #expect(remedy.effect.kind == .needsAnswer)
+  }
+
+  @Test func anotherWayToCheckHidesNothing() throws {
+    let rows = "-healthcheck: {test: curl -f localhost}\n+healthcheck: {test: echo > /dev/tcp/api/80}"
+    #expect(try !Self.remedy("compose.yaml", rows).effect.isWorkaround)
   }
 
   @Test func aDiffBesideCommandsMayBeHalfOfARepair() throws {
@@ -142,6 +148,7 @@ import Testing
       "compose.yaml", "+two: {image: postgres, volumes: [\"pg:/var/lib/postgresql/data\"]}\n db:",
       "another server"
     ),
+    ("compose.yaml", " image: postgres:15\n+command: postgres --data-directory=/new", "data path"),
     (".env", " A=1\n+COMPOSE_PROJECT_NAME=b", "project's name"),
   ])
   func whatNoRollbackUndoesIsOnlyShown(path: String, rows: String, words: String) throws {

@@ -75,7 +75,7 @@ import Testing
 
   @Test(arguments: [
     ("URL=pg://u:%@localhost/x", "URL=pg://u:%@db/x"), ("DB_PASS: %", "DB_PASSWORD: %"),
-    ("COLOUR = %", "COLOUR=%"),
+    ("COLOUR = %", "COLOUR=%"), ("COLOUR=%", "COLOR=%"),
   ])
   func aHiddenValueStaysInItsSetting(old: String, new: String) {
     let rows = "-\(old)\n+\(new)".replacing("%", with: "<secret-4>")
@@ -111,6 +111,11 @@ import Testing
     let tree = ProjectTree(folder: folder)
     #expect(try tree.editableFile("./new/f").path == "new/f")
     #expect(throws: PatchRefusal.self) { try tree.editableFile(path) }
+  }
+
+  @Test func aHiddenValueWithAnInnocentNameGetsNoOtherName() {
+    let answer = Self.header + "-COLOUR=<secret-1>\n+GREETING=<secret-1>"
+    #expect(Self.result(answer, on: "COLOUR=\(Self.secret)\n").contains("the hidden value"))
   }
 
   @Test func commandsAreFoundInBlocksAndInProse() {
