@@ -102,7 +102,9 @@ struct LastingChanges {
     let namesDataPath = variables.contains { name in
       name.hasSuffix("datadir") || name.hasSuffix("datapath")
     }
-    if old.dataPath != new.dataPath || namesDataPath || changesDataFiles(of: service) || keys.contains("working_dir") {
+    if old.dataPath != new.dataPath || namesDataPath || changesDataFiles(of: service)
+      || keys.contains("working_dir")
+    {
       return "data path"
     }
     let namesNode = variables.contains { name in Self.nameParts.contains(where: name.hasSuffix) }
@@ -112,11 +114,14 @@ struct LastingChanges {
   /// Whether an option or a mounted configuration tells a server to load other files.
   private func changesDataFiles(of service: ServiceChange) -> Bool {
     func options(_ settings: ComposeService?) -> Set<String> {
-      Set((settings?.commandWords ?? []).joined(separator: " ").split(separator: "--").map(\.trimmingBlanks))
+      Set(
+        (settings?.commandWords ?? []).joined(separator: " ").split(separator: "--").map(
+          \.trimmingBlanks))
     }
     let mounted = change.files.keys.filter { path in change.mounts(path, into: service) }
     let lines = mounted.map(change.lines).flatMap { removed, added in removed + added }
-    return options(service.old).symmetricDifference(options(service.new)).union(lines).contains { line in
+    return options(service.old).symmetricDifference(options(service.new)).union(lines).contains {
+      line in
       let name = line.prefix { character in character.isAlphanumeric(or: "._-") }
       return Self.dataSettings.contains(name.lowercased().filter(\.isLetter))
     }

@@ -17,7 +17,9 @@ extension RepairEngine {
       changesImage: remedy.changes.contains { $0.path == "image" },
       isFinal: remedy.isFinal || remedy.dataMove != nil)
     noteCommands(of: remedy, in: &entry)
-    let proof = RepairProof(of: remedy, before: diagnosis)
+    var proof = RepairProof(of: remedy, before: diagnosis)
+    // An outside edit that is still open has yet to show the work that failed before it.
+    if let earlier = open.last, earlier.remedy.author != .rule { proof.add(earlier.proof) }
     open.append(Attempt(remedy: remedy, record: try journal.begin(entry), proof: proof))
     if let move = remedy.dataMove { return try carryOut(move, of: remedy) }
     keepImages(replacedBy: remedy)

@@ -48,7 +48,7 @@ extension RepairEngine {
     if isOpen { abandon(keepsProven: false) }
     withdrawn.append(remedy)
     proposer?.note(redacted(report), of: remedy, isRolledBack: true)
-    return result.leftovers.isEmpty && !site.isInterrupted
+    return result.leftovers.isEmpty && result.rollbackLoss == nil && !site.isInterrupted
   }
 
   /// The command that asks for the consent which a remedy has lacked.

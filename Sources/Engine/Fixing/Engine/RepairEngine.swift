@@ -98,7 +98,7 @@ package final class RepairEngine {
     var end = RepairResult(.notApplied)
     while let remedy = try nextProposal(preferring: rule.take()) {
       let earlierAttempts = open.count
-      let verdict = try carryOut(remedy)
+      let verdict = try pursue(remedy)
       end = verdict.end
       let hasOtherAuthor = canPropose && !remedy.isFinal
       switch end.outcome {
@@ -126,7 +126,7 @@ package final class RepairEngine {
   }
 
   /// Tries a remedy, and notes it among the repairs if its fault is gone.
-  private func carryOut(_ remedy: Remedy) throws(FixFailure) -> Verdict {
+  private func pursue(_ remedy: Remedy) throws(FixFailure) -> Verdict {
     let earlierAttempts = tried.count
     var (end, fresh) = try repair(remedy)
     if [.repaired, .notShown, .nextFault, .partlyRepaired].contains(end.outcome),

@@ -97,7 +97,9 @@ struct ReplacedLines {
     if oldWords == newWords { return true }
     // An env file's values are hidden whatever their names, which may be misspelt.
     let isRespelt = Spelling.nearest(oldWords.joined(), in: [newWords.joined()]) != nil
-    if isRespelt, oldWords.count == 1, Redactor().credentials(in: value.line).isEmpty { return true }
+    if isRespelt, oldWords.count == 1, Redactor().credentials(in: value.line).isEmpty {
+      return true
+    }
     let isStillSecret =
       Placeholder.occurs(in: value.text)
       || Redactor().credentials(in: line).contains(where: value.text.containsBytes)

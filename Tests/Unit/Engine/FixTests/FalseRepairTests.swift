@@ -124,7 +124,8 @@ import Testing
   }
 
   @Test func anotherWayToCheckHidesNothing() throws {
-    let rows = "-healthcheck: {test: curl -f localhost}\n+healthcheck: {test: echo > /dev/tcp/api/80}"
+    let rows =
+      "-healthcheck: {test: curl -f localhost}\n+healthcheck: {test: echo > /dev/tcp/api/80}"
     #expect(try !Self.remedy("compose.yaml", rows).effect.isWorkaround)
   }
 
