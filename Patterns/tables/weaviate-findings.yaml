@@ -48,11 +48,11 @@
 
 - id: weaviate/api/count-wrong
   severity: error
-  title: All replicas list the same objects, but one node's count differs
+  title: A filter misses stored objects of one replica
 
 - id: weaviate/api/counts-differ
   severity: error
-  title: Replicas of a collection hold different numbers of objects
+  title: Replicas of a collection hold different objects
   proves: Writes were missed by some replicas and nothing has repaired them yet.
 
 - id: weaviate/api/counts-differ-by-node
@@ -159,6 +159,10 @@
 - id: weaviate/api/objects-lost
   severity: error
   proves: The index of ids lists objects that the object store does not have.
+
+- id: weaviate/api/objects-unlisted
+  severity: info
+  proves: The objects were deleted or are lost; the count includes dead entries in both cases.
 
 - id: weaviate/api/one-leader
   severity: info

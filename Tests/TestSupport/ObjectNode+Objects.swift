@@ -109,12 +109,21 @@ extension ObjectNode {
     return object
   }
 
-  func count(_ query: String) -> ReplayServer.Answer {
+  func answer(toQuery query: String) -> ReplayServer.Answer {
     let words = query.split { !$0.isLetter && !$0.isNumber && $0 != "_" && $0 != "-" }
       .map(String.init)
-    guard words.count > 3, words[0] == "Aggregate" else { return .init(422) }
+    guard words.count > 3 else { return .init(422) }
     let tenant = words[2] == "tenant" ? words[3] : nil
-    let count = objects[Self.key(words[1], tenant)]?.count ?? 0
-    return Self.json(["data": ["Aggregate": [words[1]: [["meta": ["count": count]]]]]])
+    let ids: [String] = (objects[Self.key(words[1], tenant)] ?? [:]).keys.sorted()
+    guard words[0] == "Get" else {
+      let count: Int = ids.count + (overcounts && !ids.isEmpty ? 1 + ids.count / 2 : 0)
+      return Self.json(["data": ["Aggregate": [words[1]: [["meta": ["count": count]]]]]])
+    }
+    let prefix: Substring = query.prefix { $0 != "*" }
+      .split(separator: "\"", omittingEmptySubsequences: false).last ?? ""
+    let limit: Int = words.drop { $0 != "limit" }.dropFirst().first.flatMap { Int($0) } ?? 0
+    // 1.32.5 lists an outdated version beside the new one.
+    let found = (ids.prefix(1) + ids).filter { $0.hasPrefix(prefix) }.prefix(limit)
+    return Self.json(["data": ["Get": [words[1]: found.map { ["_additional": ["id": $0]] }]]])
   }
 }

@@ -25,13 +25,16 @@ package final class ObjectNode: @unchecked Sendable {
   var time: Int
   /// From 1.39 on an error has a second member.
   private let isNew: Bool
+  let overcounts: Bool
   private var server: ReplayServer?
 
   /// - Parameters:
   ///   - version: The version that it answers like.
   ///   - time: Milliseconds since 1970 of the first write.
+  ///   - overcounts: Whether it counts dead entries, as a server does after updates and deletes.
   /// - Throws: When no port is free.
-  package init(version: String = "1.32.5", time: Int = 1_700_000_000_000) throws {
+  package init(version: String = "1.32.5", time: Int = 1_700_000_000_000, overcounts: Bool = true) throws {
+    self.overcounts = overcounts
     isNew = version.compare("1.39", options: .numeric) != .orderedAscending
     self.time = time
     server = try ReplayServer { [weak self] in self?.answer($0) ?? .init(503) }
@@ -147,7 +150,7 @@ package final class ObjectNode: @unchecked Sendable {
     case ("POST", "batch", 2):
       let list = (body as? Fields)?["objects"] as? [Fields] ?? []
       return Self.json(list.map(put))
-    case ("POST", "graphql", 1): return count((body as? Fields)?["query"] as? String ?? "")
+    case ("POST", "graphql", 1): return answer(toQuery: (body as? Fields)?["query"] as? String ?? "")
     default: return .init(404)
     }
   }

@@ -1,6 +1,6 @@
-title: A node counts the objects of a collection wrongly
+title: Queries with a filter miss stored objects of one replica
 explanation: >-
-  The node counts other objects than it stores, so an index is wrong and filters may miss objects. Counts:
+  A kill can damage the inverted index. No object is lost, and another replica can replace this one:
   {weaviate/api/count-wrong:counts}.
 class: data-damaged
 applies-to: weaviate

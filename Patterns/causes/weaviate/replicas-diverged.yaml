@@ -3,10 +3,9 @@ explanation:
   - text: >-
       Some replicas missed writes while a node was down, disconnected, out of space or emptied, so
       results depend on which node you query.
-      A single node with a higher count may instead have missed deletes, or count wrongly; the last
-      step compares the ids and says which.
+      A single node with more objects may instead have missed deletes.
   - when: [weaviate/api/counts-differ]
-    text: "Counts per node: {weaviate/api/counts-differ:counts}."
+    text: "By node: {weaviate/api/counts-differ:counts}."
   - when: [weaviate/api/replica-empty]
     text: 'Empty replicas on {weaviate/api/replica-empty:nodes}.'
   - when: [weaviate/api/replica-empty]
@@ -44,9 +43,9 @@ confused-with:
 next-check:
   command: |-
     for c in {weaviate.unequal}; do for p in {weaviate.endpoints}; do {weaviate.curl} -s http://$p/v1/graphql -H 'content-type: application/json' -d '{"query":"{ Aggregate { '$c'(where:{path:[\"id\"],operator:Like,valueText:\"*\"}) { meta { count } } } }"}'; echo; done; done
-  why: run this again after a minute to see whether the replicas are catching up
+  why: run this again after a minute; the count of a replica that catches up grows
 remedy:
-  title: Repair the replicas from the complete one
+  title: Repair the replicas from each other
   danger:
     - text: >-
         Do not empty or remove a replica, and do not restart nodes to repair them: neither copies

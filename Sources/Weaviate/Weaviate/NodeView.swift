@@ -34,6 +34,8 @@ package struct NodeView: Sendable {
   package var ownCounts: [String: Int] = [:]
   /// The later count of each collection whose first counts differed.
   var recounts: [String: Int] = [:]
+  /// By collection; one node has them for all.
+  var comparisons: [String: ReplicaComparison] = [:]
   /// Per collection, how many objects all nodes list with the same ids and versions.
   var equalObjects: [String: Int] = [:]
   /// Whether a request for one object returned one, per collection; missing if it failed.
@@ -136,6 +138,8 @@ extension NodeView {
     switch response.request {
     case .ready, .live, .repair, .damage, .oldData:
       break
+    case .comparison(let collection):
+      comparisons[collection] = ReplicaComparison(value)
     case .equalObjects(let collection):
       equalObjects[collection] = value["count"]?.integer
     case .indexTest:

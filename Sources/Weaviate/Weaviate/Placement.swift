@@ -20,7 +20,7 @@ package struct Placement: Sendable {
     /// The nodes whose own schema holds it, sorted.
     package var schemaOn: [String]
     package var shards: [Shard]
-    /// Objects by node: the local count if there is one, else the count through that node.
+    /// Objects by node, as listed if `areCountsExact`; else the server's count, which may be too high.
     package var counts: [String: Int]
     /// Whether the counts are those of each node's own replicas, so that they can be compared.
     var areCountsOwn: Bool
@@ -30,12 +30,24 @@ package struct Placement: Sendable {
     var desiredShards: Int?
     /// By node, its count a moment later.
     var recounts: [String: Int] = [:]
+    /// Nil where no ids were compared, as in responses that somebody has saved by hand.
+    package var comparison: ReplicaComparison?
+
+    package var areCountsExact: Bool { comparison?.isWhole ?? false }
+
+    /// Whether the nodes hold different objects; the counts speak only where no ids are known.
+    package var objectsDiffer: Bool { comparison?.idsDiffer ?? countsDiffer }
+
+    /// Whether the counts differ, and the comparison has not come far enough to say why.
+    package var isUndecided: Bool {
+      comparison?.hasReachedEnd == false && !objectsDiffer && countsDiffer
+    }
 
     /// Whether the counts differ by more than writes in flight explain.
     ///
     /// Nodes count at different moments. Between two counts each, equal replicas pass through a
     /// common number. A single reading may be off by one object in a hundred, up to one batch.
-    package var countsDiffer: Bool {
+    var countsDiffer: Bool {
       guard let least = counts.values.min(), let most = counts.values.max(), least < most else {
         return false
       }
@@ -68,7 +80,7 @@ package struct Placement: Sendable {
       let schemaOn = Set(known.filter { $0.names.contains(schema.name) }.map(\.node))
       let own: [String: Int] = byNode { $0.ownCounts[schema.name] }
       let shards = held.byCollection[schema.name] ?? [:]
-      return Collection(
+      var collection = Collection(
         name: schema.name, factor: schema.factor, isAsync: schema.isAsync,
         hasTenants: schema.hasTenants, schemaOn: schemaOn.sorted(),
         shards: shards.keys.sorted().map { shard in
@@ -81,7 +93,16 @@ package struct Placement: Sendable {
             mayBeElsewhere: !unobserved.subtracting(nodes).isEmpty)
         }, counts: own.isEmpty ? byNode { $0.counts[schema.name] } : own,
         areCountsOwn: !own.isEmpty || countsLocally, source: held.source,
-        desiredShards: schema.desiredShards, recounts: byNode { $0.recounts[schema.name] })
+        desiredShards: schema.desiredShards, recounts: byNode { $0.recounts[schema.name] },
+        comparison: cluster.comparison(of: schema.name))
+      if let comparison = collection.comparison, comparison.isWhole {
+        let listed: [String: Int] = byNode { view in
+          comparison.replicas.first { $0.service == view.service }?.listed
+        }
+        collection.counts.merge(listed) { _, exact in exact }
+        collection.areCountsOwn = true
+      }
+      return collection
     }
   }
 

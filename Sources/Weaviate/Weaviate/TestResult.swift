@@ -18,6 +18,8 @@ package enum TestResult: Equatable, Sendable {
     case graphQLOff = "the node has DISABLE_GRAPHQL"
     case notLoaded = "its shard is not loaded"
     case unprovenKind = "no test is proven for this kind of index"
+    case unfiltered = "a filter misses stored objects"
+    /// Only older releases, which went by counts, gave this reason and the next.
     case incomplete = "its slices do not add up to all objects"
     case miscounted = "a filter does not count the stored objects"
     case sharedCodes = "this release mixes up compressed vectors"
@@ -26,7 +28,7 @@ package enum TestResult: Equatable, Sendable {
 
   /// Whether a report keeps it until the node starts again; a repeat would only burden the node.
   var holdsForRun: Bool {
-    self == .passed || [.refused, .unsupported, .incomplete, .miscounted].contains(reason)
+    self == .passed || [.refused, .unsupported].contains(reason)
   }
 
   /// Nil unless the result is unknown.

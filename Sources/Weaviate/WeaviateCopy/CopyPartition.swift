@@ -5,7 +5,7 @@ package struct CopyPartition: Equatable, Sendable {
   /// A plain name; see `NodeQuery.isPlain`.
   package var collection: String
   /// Letters, digits, `-` and `_` only.
-  var tenant: String?
+  package var tenant: String?
   /// The reference properties, each with the collections that it may refer to.
   package var references: [String: [String]] = [:]
   /// The vectors that a server computes from references (ref2vec), whatever a write contains.

@@ -3,7 +3,10 @@ package struct CopyReport: Equatable, Sendable {
   /// The objects that one node holds itself; incomplete if a request for them failed.
   package struct Count: Equatable, Sendable {
     package var server: String
+    /// In a plan it is the server's count, which may be too high.
     package var total = 0
+    /// Those of `total` that the listing of a source has left out.
+    package var unlisted: Int = 0
     package var isComplete = true
 
     mutating func add(_ count: Int?) {
@@ -38,11 +41,8 @@ package struct CopyReport: Equatable, Sendable {
       targets.filter { $0.isComplete && $0.total < tally.compared - tally.absent }
     }
 
-    /// The sources that count more objects than they listed.
-    package var unlisted: [Count] {
-      failure == nil
-        ? sources.filter { $0.isComplete && $0.total > tally.compared + tally.deleted } : []
-    }
+    /// The sources that hold more objects than they listed.
+    package var unlisted: [Count] { failure == nil ? sources.filter { $0.unlisted > 0 } : [] }
 
     /// Whether the comparison found everything of the sources on the target.
     package var isComplete: Bool {

@@ -17,6 +17,11 @@ struct PartitionReader {
     cursors = sources.map { SourceCursor(partition, on: $0) }
   }
 
+  /// How many objects a source has listed so far; nil if it does not have the partition.
+  func listed(by source: CopyServer) -> Int? {
+    cursors.first { $0.server.base == source.base }?.listed
+  }
+
   /// The next objects of the sources in id order, without the target's versions; nil at the end.
   mutating func nextOfSources() throws(CopyError) -> [ObjectVersions]? {
     guard !target.copy.isInterrupted() else { throw CopyError(message: "interrupted") }

@@ -6,6 +6,8 @@ struct SourceCursor {
   let server: CopyServer
   /// The objects that were read and not yet removed.
   private(set) var buffer: ArraySlice<StoredObject> = []
+  /// The number of objects that were read.
+  private(set) var listed: Int = 0
   private var after = ""
   private var isAtEnd = false
   private var limit = 50
@@ -37,6 +39,7 @@ struct SourceCursor {
         message: "\(server.base) lists \(partition.displayName) out of order after \(after)",
         isPartial: true)
     }
+    listed += page.count
     isAtEnd = page.isEmpty
     after = page.last?.id ?? after
     buffer = page[...]
@@ -63,7 +66,7 @@ struct SourceCursor {
         limit = max(1, limit / 8)
         continue
       }
-      if limit > 1, response.message.contains("query maximum results exceeded") {
+      if limit > 1, response.exceedsMaxResults {
         limit /= 2
         maxLimit = limit
         continue

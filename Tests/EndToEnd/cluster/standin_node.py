@@ -8,9 +8,10 @@ With ASYNC_INDEXING every write waits in a queue, which a node without that sett
 With LAB_SLOW and the default propagation timeout, a fill stores all objects and leaves a quarter unindexed.
 With LAB_VOTERS, a node is ready only while a majority of these runs.
 A node lists the users and roles of its leader, and checks keys against its own.
+Counts are too high, differently on each node, and a filter lists an outdated version too, as after updates and deletes.
 The answers for a gap after a kill, for queues, for RBAC and for a conflict with a delete are those of 1.32.5.
 """
-import http.server, json, os, pathlib, re, secrets, signal, socket, threading, time, urllib.error, urllib.parse, urllib.request, zlib
+import http.server, json, math, os, pathlib, re, secrets, signal, socket, threading, time, urllib.error, urllib.parse, urllib.request, zlib
 
 ENV = os.environ
 NAME, DATA = ENV.get("CLUSTER_HOSTNAME", socket.gethostname()), pathlib.Path(ENV["PERSISTENCE_DATA_PATH"])
@@ -188,6 +189,11 @@ def absent_nodes():
     return (DATA / "absent").read_text().split() if (DATA / "absent").exists() else []
 
 
+def withheld(name):
+    """The stored objects that the listing of a temporary node leaves out; the lab names them in a file."""
+    return ids_in(name, ".", "withheld") if IS_ALONE else []
+
+
 def listing(name):
     found = [one for shard, holders in shards(name).items() for one in ask(NAME if NAME in holders else holders[0], "read", name, shard).values() if "deleted" not in one]
     return sorted(found, key=lambda one: one["id"])
@@ -222,6 +228,12 @@ def fill(name):
                 if own.get(id) != best[id]: ask(node, "propagate", name, shard, best[id])
 
 
+def dead_entries(name, prefix):
+    """Up to 70 % of all ids that were ever written."""
+    ids = [id for shard, holders in shards(name).items() for id in ask(NAME if NAME in holders else holders[0], "read", name, shard) if id.startswith(prefix)]
+    return math.ceil(len(ids) * (0.7, 0.2, 0.45)[ord(NAME[-1]) % 3])
+
+
 def graphql(query):
     verb, name = re.search(r"(Aggregate|Get) *\{ *(\w+)", query).groups()
     if "consistencyLevel:ALL" in query: fill(name)
@@ -230,7 +242,11 @@ def graphql(query):
     if "nearObject" in query or "nearVector" in query:
         missing = {id for shard, holders in shards(name).items() for id in ask(NAME if NAME in holders else holders[0], "unindexed", name, shard)}
         found = [one for one in found if "vector" in one and one["id"] not in missing]
-    elif not prefix: surplus = len(list((DATA / name.lower()).glob("miscounted*")))
+    else: surplus = dead_entries(name, prefix)
+    if "valueText" in query:
+        unfiltered = ids_in(name, ".", "unfiltered")
+        found = [one for one in found if one["id"] not in unfiltered]
+        if surplus and verb == "Get": found = found[:1] + found
     for limit in re.findall(r"(?:objectLimit|limit):(\d+)", query): found = found[:int(limit)]
     rows = [{"meta": {"count": len(found) + surplus}}] if verb == "Aggregate" else [{"_additional": {"id": one["id"]}} for one in found]
     return {"data": {verb: {name: rows}}}
@@ -304,7 +320,7 @@ def respond(method, path, query, body, authorization):
         case "POST", ["objects"]: refuse_conflict(body["class"], body["id"], query.get("consistency_level")); return write(body)
         case "DELETE", ["objects", name, id]: return write({"class": name, "id": id, "deleted": True})
         case "POST", ["batch", "objects"]: return [write(one, is_batch=True) | {"result": {"status": "SUCCESS"}} for one in body["objects"]]
-        case "GET", ["objects"]: return {"objects": [one for one in listing(query["class"]) if one["id"] > query.get("after", "")][:int(query["limit"])]}
+        case "GET", ["objects"]: return {"objects": [one for one in listing(query["class"]) if one["id"] > query.get("after", "") and one["id"] not in withheld(query["class"])][:int(query["limit"])]}
         case "GET", ["objects", name, id]: return newest(name, id, query)
         case "POST", ["graphql"]: return graphql(body["query"])
     raise Refusal(404, f"path /v1/{'/'.join(path)} was not found")

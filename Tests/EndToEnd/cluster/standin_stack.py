@@ -38,7 +38,7 @@ class Store:
         self.objects[name] = {f"0000000{n}-0000-4000-8000-000000000000": value for n, value in objects.items()}
 
     def shown(self, name, id):
-        title, time = self.objects[name][id]
+        title, time = self.objects[name].get(id, ("counted", 500))
         return {"class": name, "creationTimeUnix": time, "id": id, "lastUpdateTimeUnix": time, "properties": {"title": title}, "vector": [1, 2]}
 
 
@@ -60,7 +60,7 @@ class Stack:
     room, factor, fails, content = 9000, 3, None, "objects"
     collections = ()            # beside those of the recording
     empty = ()                  # folders in volumes
-    counts = {}                 # by service; None where a node cannot count
+    counts = {}                 # by service, its objects of Article; None where a node cannot count
     old = {}                    # by service, the objects in before-repair
     owner, copy = "node1", "READY"
     plain = False               # whether the containers were made by `docker run`, without a project
@@ -348,7 +348,8 @@ class Stack:
             if owner and not (self.home / "volumes" / owner / "before-repair" / name.lower()).exists():
                 for shard in range(store.schema[name].get("shardingConfig", {}).get("desiredCount", 0)): (self.home / "volumes" / owner / "before-repair" / name.lower() / f"new{shard}").mkdir(parents=True)
             if service in self.stale and not owner: return 200, {"objects": [store.shown(name, id) | {"lastUpdateTimeUnix": 1} for id in sorted(store.objects[name]) if id > query.get("after", "")]}
-            return 200, {"objects": [store.shown(name, id) for id in sorted(store.objects[name]) if id > query.get("after", "")][:int(query["limit"])]}
+            if not owner and name == "Article" and self.counts.get(service, 0) is None: return 500, {"error": [{"message": "closed"}]}
+            return 200, {"objects": [store.shown(name, id) for id in self.ids(store, service, name) if id > query.get("after", "")][:int(query["limit"])]}
         parts = path.split("/")
         if parts[0] == "objects" and self.has_missed_deletes(parts[1]): return 500, {"error": [{"message": "conflict: object has been deleted on another replica"}]}
         return (200, store.shown(*parts[1:])) if parts[0] == "objects" and parts[2] in store.objects.get(parts[1], {}) else (404, {})
@@ -362,15 +363,20 @@ class Stack:
         if owner: return [path.name for path in self.home.glob(f"volumes/{owner}/before-repair/{name.lower()}/*")]
         return ["a", "b"] if node == "node1" or not self.has_lone_shard else ["a"]
 
+    def ids(self, store, service, name):
+        if store is not self.cluster or name != "Article" or service not in self.counts: return sorted(store.objects.get(name, {}))
+        return [f"{n + 1:08}-0000-4000-8000-000000000000" for n in range(self.counts[service] or 0)]
+
     def graphql(self, store, service, owner, body):
         name = re.search(r"(?:Aggregate|Get) *\{ *(\w+)", body)[1]
-        if "Aggregate" in body and "nearVector" in body: return 200, {"data": {"Aggregate": {name: [{"meta": {"count": len(store.objects[name]) * (service not in self.unindexed)}}]}}}
+        ids = self.ids(store, service, name)
         if "Aggregate" in body:
-            count = len(store.objects.get(name, {})) if owner or name != "Article" else self.counts.get(service, len(store.objects.get(name, {})))
-            return 200, {"errors": [{"message": "closed"}]} if count is None else {"data": {"Aggregate": {name: [{"meta": {"count": count}}]}}}
+            if not owner and name == "Article" and self.counts.get(service, 0) is None: return 200, {"errors": [{"message": "closed"}]}
+            # As after updates and deletes, each node counts another number of dead entries.
+            return 200, {"data": {"Aggregate": {name: [{"meta": {"count": len(ids) + 1 + 2 * (ord(service[-1]) % 3) if ids else 0}}]}}}
         first = "valueText" in body and not ("nearVector" in body and service in self.unindexed) or 'after:\\"\\"' in body
         if first and "consistencyLevel:ALL" in body: self.note("read at ALL", name, "through", service); self.counts, self.stale = {}, self.stale if self.has_missed_deletes(name) else ()
-        return 200, {"data": {"Get": {name: [{"_additional": {"id": id}} for id in store.objects.get(name, {}) if first]}}}
+        return 200, {"data": {"Get": {name: [{"_additional": {"id": id}} for id in ids if first]}}}
 
     def write(self, store, who, method, path, body, config):
         told = {key: body[key] for key in ("class", "replicationConfig", "shardingConfig", "status", "shard", "sourceNode", "targetNode", "type") if key in body}

@@ -37,6 +37,10 @@ extension LiveEvidence {
     let histories = zip(containers, known).map { container, damage in
       (container.service, damage.history(resuming: container.runStart))
     }
+    let starts: [String: [String: String]] = Dictionary(
+      zip(containers.map(\.service), known.map(\.comparisonStarts))
+    ) { first, _ in first }
+    let isReport: Bool = ends != nil
     let limits: [Int] = containers.map {
       NodeReader.maxResults(setting: $0.variable("QUERY_MAXIMUM_RESULTS"))
     }
@@ -47,6 +51,8 @@ extension LiveEvidence {
       (query.timeout, query.progress, query.indexTestServices) = (timeout, progress, Set(tested))
       query.indexTestSeconds = testSeconds
       query.indexHistories = Dictionary(histories) { first, _ in first }
+      query.comparesEqualCounts = isReport
+      query.comparisonStarts = nodes.first.flatMap { starts[$0.service] } ?? [:]
       query.maxResults = limits.min() ?? query.maxResults
       if usesContainerKeys {
         query.ownKeys = { ClusterContainerKeys.keys(for: $0, inspections, environment) }
@@ -54,12 +60,13 @@ extension LiveEvidence {
       return query
     }
     let responses: [SavedResponse] = queries.responses(of: endpoints)
-    let cluster = ClusterView(expected: [], responses: tested.isEmpty ? [] : responses)
+    let cluster = ClusterView(expected: [], responses: responses)
     // A replica that still fills can get a gap later in this run.
-    let isFilling: Bool = Placement(cluster).collections.contains(where: \.countsDiffer)
+    let isFilling: Bool = Placement(cluster).collections.contains(where: \.objectsDiffer)
     let damages: [SavedResponse] = containers.compactMap { container in
       let damage = store.update(container.service, in: container.project) { damage in
         ends?.update(&damage, of: container)
+        damage.noteComparisons(in: cluster, of: container.service)
         guard let readings = cluster.view(ofService: container.service)?.indexes else { return }
         damage.note(readings, in: isFilling ? nil : container.runStart)
       }

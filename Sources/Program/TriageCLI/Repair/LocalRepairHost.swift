@@ -152,11 +152,12 @@ struct LocalRepairHost: RepairHost {
       return ([], [])
     }
     let reading = LiveEvidence(environment: environment).analysis(ofProject: project, knowledge)
-    let emptied = (reading?.outcome.report.findings ?? []).filter {
-      $0.id == "weaviate/shards-emptied"
-    }
+    let findings = reading?.outcome.report.findings ?? []
+    let emptied = findings.filter { $0.id == "weaviate/shards-emptied" }
+    let unreadable: [String] = findings.filter { $0.id == "weaviate/api/objects-lost" }
+      .flatMap { $0.values["collection"] ?? [] }
     func parts(_ key: String) -> [String] { emptied.flatMap { $0.values[key] ?? [] }.distinct() }
-    return (parts("parts"), parts("doubtful-parts"))
+    return (parts("parts") + unreadable.distinct(), parts("doubtful-parts"))
   }
 
   func damage(of service: String, in project: String?, _ change: (inout KnownDamage) -> Void)

@@ -1,9 +1,8 @@
 import Findings
 
-/// Checks whether replicas hold the same number of objects.
+/// Checks whether replicas hold the same objects: by their ids, or without those by their counts.
 ///
-/// Counts are compared only if each is local (`Placement`) and every queried node holds every
-/// shard. `objectCount` of `/v1/nodes` is not used, because it lags by minutes.
+/// `objectCount` of `/v1/nodes` is not used, because it lags by minutes.
 enum CountChecks {
   static func findings(_ cluster: ClusterView, _ placement: Placement) -> [Finding] {
     let nodes = cluster.serviceCount
@@ -28,41 +27,29 @@ enum CountChecks {
   private static func compared(
     _ collection: Placement.Collection, nodes: Int, _ cluster: ClusterView
   ) -> [Finding] {
-    let distinct = Set(collection.counts.values)
-    let areReplicas = areReplicas(collection, nodes: nodes)
+    let areReplicas: Bool = areReplicas(collection, nodes: nodes)
     let subject = Subject(.collection, collection.name)
-    let text = collection.counts.sorted { $0.key < $1.key }
-      .map { "\($0.key) \($0.value)" }.joined(separator: ", ")
+    let text: String = summary(of: collection)
     let samples = sources(collection.name, cluster).map { ($0, "\(collection.name): \(text)") }
-    if distinct.count == 1 {
-      guard areReplicas, !cluster.views.contains(where: { $0.hasObject[collection.name] == false })
-      else { return [] }
-      return [Finding(api: "counts-equal", about: subject, samples: samples)]
+    guard collection.objectsDiffer else {
+      let name: String? = agreement(on: collection, areReplicas: areReplicas, cluster)
+      return name.map { [Finding(api: $0, about: subject, samples: samples)] } ?? []
     }
-    let listed = cluster.views.compactMap { $0.equalObjects[collection.name] }.first
-    if let nodes = listed.map({ miscounting(collection, listed: $0) }), !nodes.isEmpty {
-      return nodes.map { node in
-        Finding(
-          api: "count-wrong", about: .service(cluster.service(of: node) ?? node), samples: samples,
-          values: ["counts": [text], "collection": [collection.name]])
-      }
+    let fewest: Int? = collection.counts.values.min()
+    let oddByIDs: [String]? = collection.comparison?.oddServices.map { service in
+      cluster.view(ofService: service)?.displayName ?? service
     }
-    if listed != nil {
-      let note = "all replicas of \(collection.name) list the same objects, but count \(text)"
-      return [
-        Finding(api: "objects-equal", about: subject, samples: samples, values: ["note": [note]])
-      ]
-    }
-    guard collection.countsDiffer else {
-      return [Finding(api: "counts-in-flux", about: subject, samples: samples)]
-    }
+    // In one cluster, every node lists a replica of each shard.
+    let listsReplicas: Bool =
+      collection.factor > 1 && oddByIDs != nil && ClusterIntactCheck(cluster).objection == nil
     var result = [
       Finding(
-        api: areReplicas ? "counts-differ" : "counts-differ-by-node", about: subject,
-        samples: samples,
+        api: areReplicas || listsReplicas ? "counts-differ" : "counts-differ-by-node",
+        about: subject, samples: samples,
         values: [
-          "counts": [text], "collection": [collection.name], "odd": odd(collection.counts),
-          "behind": collection.counts.filter { $0.value == distinct.min() }.keys.sorted(),
+          "counts": [text], "collection": [collection.name],
+          "odd": (fewest == 0 ? nil : oddByIDs) ?? odd(collection.counts),
+          "behind": collection.counts.filter { $0.value == fewest }.keys.sorted(),
         ])
     ]
     let empty = collection.counts.filter { $0.value == 0 }.keys.sorted()
@@ -73,20 +60,22 @@ enum CountChecks {
     return result
   }
 
-  /// The nodes whose count is off.
-  ///
-  /// Beside a writer that can be only one, where the others agree and are nearer to the listing.
-  private static func miscounting(_ collection: Placement.Collection, listed: Int) -> [String] {
-    if collection.recounts == collection.counts {
-      return collection.counts.filter { $0.value != listed }.keys.sorted()
+  private static func summary(of collection: Placement.Collection) -> String {
+    if let comparison = collection.comparison, comparison.idsDiffer { return comparison.phrase }
+    return collection.counts.sorted { $0.key < $1.key }
+      .map { "\($0.key) \($0.value)" }.joined(separator: ", ")
+  }
+
+  /// The name of the finding for a collection of which no node is known to lack an object.
+  private static func agreement(
+    on collection: Placement.Collection, areReplicas: Bool, _ cluster: ClusterView
+  ) -> String? {
+    guard !collection.isUndecided else { return nil }
+    guard Set(collection.counts.values).count == 1 else {
+      return collection.comparison?.hasReachedEnd == true ? "objects-equal" : "counts-in-flux"
     }
-    let distances = collection.counts.mapValues { abs(Double($0) - Double(listed)) }
-    guard let node = distances.max(by: { ($0.value, $0.key) < ($1.value, $1.key) })?.key else {
-      return []
-    }
-    var others = collection
-    others.counts[node] = nil
-    return collection.countsDiffer && !others.countsDiffer ? [node] : []
+    let isUnreadable: Bool = cluster.views.contains { $0.hasObject[collection.name] == false }
+    return areReplicas && !isUnreadable ? "counts-equal" : nil
   }
 
   /// The nodes with the fewest objects, or the one that counts more than several that agree.
@@ -99,6 +88,10 @@ enum CountChecks {
 
   /// Where the counts of a collection were read.
   static func sources(_ collection: String, _ cluster: ClusterView) -> [String] {
+    let compared: NodeView? = cluster.views.first { view in
+      view.comparisons[collection].map { $0.isWhole || $0.idsDiffer } ?? false
+    }
+    if let compared { return [compared.source(.comparison(collection))] }
     let own = cluster.views.filter { $0.ownCounts[collection] != nil }
     guard own.isEmpty else { return own.map { $0.source(.ownCount(collection)) } }
     return cluster.views.filter { $0.counts[collection] != nil }

@@ -22,7 +22,7 @@ enum IndexChecks {
           api: "indexes-complete", title: title, about: .service(view.service),
           samples: [(view.source(.indexTest), title)])
       ]
-    } + cluster.views.prefix(1).flatMap(sharedCompression) + miscounts(cluster)
+    } + cluster.views.prefix(1).flatMap(sharedCompression) + filterGaps(cluster)
   }
 
   /// A fault where several vectors of a shard are compressed already, and else a note.
@@ -45,20 +45,17 @@ enum IndexChecks {
     ]
   }
 
-  /// The nodes whose filter does not count the objects that they store.
-  private static func miscounts(_ cluster: ClusterView) -> [Finding] {
+  /// The nodes whose filter misses objects that they store.
+  private static func filterGaps(_ cluster: ClusterView) -> [Finding] {
     cluster.views.compactMap { view -> Finding? in
-      let wrong: [IndexReading] = (view.indexes ?? []).filter { $0.filterSurplus != 0 }
+      let wrong: [IndexReading] = (view.indexes ?? []).filter { $0.unfiltered > 0 }
       let refillable: IndexReading? = wrong.first { hasSoundReplica($0.collection, cluster) }
-      // Without a replica to compare, only too low a count proves that filters miss objects.
-      guard let reading = refillable ?? wrong.first(where: { $0.filterSurplus < 0 }) else {
-        return nil
-      }
+      guard let reading = refillable ?? wrong.first else { return nil }
       return Finding(
         api: refillable == nil ? "filter-incomplete" : "count-wrong", about: .service(view.service),
-        samples: [(view.source(.indexTest), reading.sentence)],
+        samples: [(view.source(.indexTest), reading.filterSentence)],
         values: [
-          "counts": ["on \(view.displayName), \(reading.sentence)"],
+          "counts": ["on \(view.displayName), \(reading.filterSentence)"],
           "collection": [reading.collection],
         ])
     }
@@ -68,7 +65,7 @@ enum IndexChecks {
     cluster.views.contains { view in
       let isReplicated: Bool = view.schema?.first { $0.name == collection }?.canBeRefilled ?? false
       let readings: [IndexReading] = (view.indexes ?? []).filter { $0.collection == collection }
-      return isReplicated && readings.allSatisfy { $0.filterSurplus == 0 }
+      return isReplicated && readings.allSatisfy { $0.unfiltered == 0 }
     }
   }
 

@@ -43,7 +43,7 @@ enum ObjectTotalsCheck {
       return [Finding(api: "holds-nothing", samples: collections.isEmpty ? schema : samples)]
     }
     let areAlike = collections.allSatisfy { collection in
-      !collection.countsDiffer
+      !collection.objectsDiffer && !collection.isUndecided
         && (collection.factor == 1 || CountChecks.areReplicas(collection, nodes: nodes))
     }
     guard areAlike else { return [] }

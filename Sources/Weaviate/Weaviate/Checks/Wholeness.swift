@@ -14,7 +14,7 @@ package struct Wholeness: Sendable {
   /// The errors that put no data at risk if the repair ends and its clients start again.
   private static let separateFaults: Set<String> = Set(
     [
-      "count-wrong", "compression-mixed", "shards-read-only", "module-failed",
+      "compression-mixed", "shards-read-only", "module-failed",
       "fewer-replicas-than-factor",
     ]
     .map { "weaviate/api/\($0)" })

@@ -13,13 +13,12 @@ package enum DecidingStep: Comparable, Sendable {
     case .hidden: self = .useAdministratorKey
     case .graphQLOff: self = .enableGraphQL
     case .inactive: self = .activateTenants
-    case .notLoaded, .unreadable, .olderRelease: self = .verify
+    case .notLoaded, .unreadable, .olderRelease, .incomplete, .miscounted: self = .verify
     case .tooSlow, .noAnswer, .refused: self = isFullTest ? lastResort : .verify
     // The rebuild first stops the clients and tests again, which decides for any kind of index.
     case .queued: self = .rebuild
-    case .incomplete: self = isFullTest ? .rebuild : .verify
     case .unsupported, .unprovenKind, .overwrittenCodes: self = lastResort
-    case .miscounted: self = .importAgain
+    case .unfiltered: self = .importAgain
     }
   }
 

@@ -14,12 +14,15 @@ enum IndexKind {
   case neverExact
   /// Any other type or feature, such as one of a later release.
   case unlisted
+  /// The collection has no vector index.
+  case absent
 
   enum Test {
     case slices
     /// One search without a filter; it shows only that an index is empty.
     case anyResult
     case noTest
+    case filterOnly
   }
 
   var test: Test {
@@ -27,6 +30,7 @@ enum IndexKind {
     case .hnsw, .flat, .dynamic, .muvera: .slices
     case .hfresh, .multiVector, .neverExact: .anyResult
     case .unlisted: .noTest
+    case .absent: .filterOnly
     }
   }
 }
@@ -36,10 +40,13 @@ struct IndexSettings {
   var vector: String?
   var type: String
   var config: JSONValue
+  /// Whether queries leave out objects that are still stored.
+  var hidesExpiredObjects: Bool
 
+  private static let defaultCutoff = 40_000
   private static let compressions: Set<String> = ["pq", "sq", "bq", "rq"]
   private static let kindsByType: [String: IndexKind] = [
-    "hnsw": .hnsw, "flat": .flat, "dynamic": .dynamic, "hfresh": .hfresh,
+    "hnsw": .hnsw, "flat": .flat, "dynamic": .dynamic, "hfresh": .hfresh, "none": .absent,
   ]
 
   /// The indexes of a collection, without those that are switched off.
@@ -50,8 +57,17 @@ struct IndexSettings {
     return owners.map { name, owner in
       Self(
         vector: name, type: owner["vectorIndexType"]?.string ?? "hnsw",
-        config: owner["vectorIndexConfig"] ?? .null)
+        config: owner["vectorIndexConfig"] ?? .null, hidesExpiredObjects: hidesExpired(collection))
     }.filter { $0.type != "none" && $0.config["skip"]?.bool != true }
+  }
+
+  /// Stands in for the indexes of a collection without any, so that its filter is tested.
+  static func absent(in collection: JSONValue) -> Self {
+    Self(type: "none", config: .null, hidesExpiredObjects: hidesExpired(collection))
+  }
+
+  private static func hidesExpired(_ collection: JSONValue) -> Bool {
+    collection["objectTtlConfig"]?["filterExpiredObjects"]?.bool ?? false
   }
 
   /// Whether a release keeps the codes of all named vectors in one bucket (`weaviate/weaviate #9240`).
@@ -75,7 +91,7 @@ struct IndexSettings {
   var isCompressedGraph: Bool { type == "hnsw" && isCompressed }
 
   /// A search among fewer objects than this compares each of them, and so is exact.
-  var exactBelow: Int { graph["flatSearchCutoff"]?.integer ?? .max }
+  var exactBelow: Int { graph["flatSearchCutoff"]?.integer ?? Self.defaultCutoff }
 
   /// A dynamic index has the settings of both kinds.
   private var graph: JSONValue { config["hnsw"] ?? config }

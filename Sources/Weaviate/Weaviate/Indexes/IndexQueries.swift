@@ -4,119 +4,74 @@ import JSON
 struct IndexQueries {
   typealias Unknown = TestResult.Reason
 
-  /// What a test needs to know of a stored object.
-  struct Object {
-    var id: String
-    /// The time of its last write, in milliseconds since 1970.
-    var written: Int
-    /// Empty if it has none; a multi-vector is a list of lists.
-    var vector: [JSONValue]
-  }
-
-  let node: NodeReader
+  let listing: ObjectListing
   let index: IndexReading
 
-  /// The most ids in one answer.
-  var maxListed: Int { min(100, node.maxResults) }
+  /// The room in an answer for new objects, beyond twice the listed ones.
+  private static let spareResults = 100
 
-  // MARK: Objects
-
-  func object(_ id: String) throws(Unknown) -> Object {
-    object(in: try node.get("/v1/objects/\(index.collection)/\(id)?include=vector\(tenantQuery)"))
+  init(node: NodeReader, index: IndexReading) {
+    listing = ObjectListing(node, collection: index.collection, tenant: index.tenant)
+    self.index = index
   }
 
-  /// The next objects by id; a listing reads the stored objects, and no index.
-  func objects(after id: String, limit: Int, withVectors: Bool = false) throws(Unknown) -> [Object]
-  {
-    let range = "limit=\(min(limit, node.maxResults))&after=\(id)"
-    let include: String = withVectors ? "&include=vector" : ""
-    let page = try node.get(
-      "/v1/objects?class=\(index.collection)&\(range)\(include)\(tenantQuery)")
-    guard ReplicaDifference.versions(in: page, after: id) != nil else { throw .noAnswer }
-    return (page["objects"]?.elements ?? []).map(object(in:))
+  /// An object with its vectors; null if it was deleted.
+  func object(_ id: String) throws(Unknown) -> JSONValue {
+    try listing.node.get(
+      "/v1/objects/\(index.collection)/\(id)?include=vector\(listing.tenantQuery)")
   }
 
-  func firstObjectWithVector() throws(Unknown) -> Object? {
-    var page: [Object] = try objects(after: "", limit: 1, withVectors: true)
-    while let last = page.last {
-      if let found = page.first(where: { !$0.vector.isEmpty }) { return found }
-      page = try objects(after: last.id, limit: maxListed, withVectors: true)
-    }
-    return nil
+  /// Empty if the object has none; a multi-vector is a list of lists.
+  func vector(of object: JSONValue) -> [JSONValue] {
+    (index.vector.map { object["vectors"]?[$0] } ?? object["vector"])?.elements ?? []
   }
 
   func isIndexing() throws(Unknown) -> Bool {
-    NodeStatus.all(in: try node.get("/v1/nodes/\(index.collection)?output=verbose"))
+    NodeStatus.all(in: try listing.node.get("/v1/nodes/\(index.collection)?output=verbose"))
       .flatMap { $0.shards ?? [] }.contains { index.isAbout($0) && $0.isIndexing }
   }
 
-  private var tenantQuery: String { index.tenant.map { "&tenant=\($0)" } ?? "" }
-
-  private func object(in value: JSONValue) -> Object {
-    let vector: JSONValue? = index.vector.map { value["vectors"]?[$0] } ?? value["vector"]
-    return Object(
-      id: value["id"]?.string ?? "", written: value["lastUpdateTimeUnix"]?.integer ?? 0,
-      vector: vector?.elements ?? [])
-  }
-
-  // MARK: GraphQL
-
-  /// The argument of a search near an object; given by its vector, that object may be deleted.
-  func search(near object: Object) -> String {
+  /// The argument of a search near a listed object; given by its vector, that may be deleted.
+  func search(near object: JSONValue) -> String {
     let target: String = index.vector.map { #",targetVectors:["\#($0)"]"# } ?? ""
     var numbers: [String] = []
-    for case .number(let number) in object.vector { numbers.append("\(number)") }
-    // Only the search by id is proven for a multi-vector.
-    guard !numbers.isEmpty else { return #"nearObject:{id:"\#(object.id)"\#(target)}"# }
+    for case .number(let number) in vector(of: object) { numbers.append("\(number)") }
+    guard !numbers.isEmpty else {
+      // Only the search by id is proven for a multi-vector.
+      return #"nearObject:{id:"\#(ListedObject(object)?.id ?? "")"\#(target)}"#
+    }
     return "nearVector:{vector:[\(numbers.joined(separator: ","))]\(target)}"
   }
 
-  /// The count without a filter, which is immediate at any size.
-  func total() throws(Unknown) -> Int { try count([]) }
+  /// The count without a filter, which is immediate at any size, and may be too high.
+  func total() throws(Unknown) -> Int { try listing.upperBound([]) }
 
-  func count(in slice: IDSlice) throws(Unknown) -> Int { try count([filter(slice)]) }
-
-  func count(in slice: IDSlice, foundBy search: String, limit: Int) throws(Unknown) -> Int {
-    try count([search, "objectLimit:\(limit)", filter(slice)])
+  /// The most entries, dead ones too, among which a search in the slice chooses.
+  func entries(in slice: IDSlice) throws(Unknown) -> Int {
+    var most = 0
+    for prefix in slice.spellings {
+      most = max(most, try listing.upperBound([HTTPRequest.filter(idPrefix: prefix)]))
+    }
+    return most
   }
 
   func hasResult(_ search: String) throws(Unknown) -> Bool {
-    try !ids([search, "limit:1"]).isEmpty
+    try !listing.ids([search], limit: 1).isEmpty
   }
 
-  /// The ids that the filter lists and a search does not; nil if the slice has outgrown a list.
-  func ids(in slice: IDSlice, missedBy search: String) throws(Unknown) -> [String]? {
-    let listing: [String] = ["limit:\(maxListed)", filter(slice)]
-    let stored: [String] = try ids(listing)
-    let found: [String] = try ids([search] + listing)
-    guard max(stored.count, found.count) < maxListed else { return nil }
-    return Set(stored).subtracting(found).sorted()
-  }
-
-  private func filter(_ slice: IDSlice) -> String { HTTPRequest.filter(idPrefix: slice.prefix) }
-
-  private func count(_ arguments: [String]) throws(Unknown) -> Int {
-    let row: JSONValue? = try rows("Aggregate", arguments, "meta{count}").first
-    guard let count = row?["meta"]?["count"]?.integer, (0..<1 << 40).contains(count) else {
-      throw .noAnswer
+  /// The stored ids that the slice's filter does not list, with a search or without.
+  ///
+  /// Nil if an answer was full, and so may have left them out.
+  func ids(in slice: IDSlice, missedBy search: String?) throws(Unknown) -> Set<String>? {
+    let limit: Int = min(listing.node.maxResults, 2 * slice.objects.count + Self.spareResults)
+    var missed = Set(slice.objects.map(\.id))
+    var wasFull = false
+    for prefix in slice.spellings where !missed.isEmpty {
+      let arguments: [String] = [search, HTTPRequest.filter(idPrefix: prefix)].compactMap { $0 }
+      let found: [String] = try listing.ids(arguments, limit: limit)
+      missed.subtract(found)
+      if found.count >= limit { wasFull = true }
     }
-    return count
-  }
-
-  private func ids(_ arguments: [String]) throws(Unknown) -> [String] {
-    try rows("Get", arguments, "_additional{id}")
-      .compactMap { $0["_additional"]?["id"]?.string }.filter(ReplicaDifference.isID)
-  }
-
-  private func rows(_ verb: String, _ arguments: [String], _ fields: String) throws(Unknown)
-    -> [JSONValue]
-  {
-    let all: [String] = (index.tenant.map { [#"tenant:"\#($0)""#] } ?? []) + arguments
-    let list: String = all.isEmpty ? "" : "(\(all.joined(separator: ",")))"
-    let answer = try node.get(
-      "/v1/graphql", graphQL: "{\(verb){\(index.collection)\(list){\(fields)}}}")
-    guard answer["errors"]?.elements.first == nil else { throw .refused }
-    guard let rows = answer["data"]?[verb]?[index.collection], rows.isArray else { throw .noAnswer }
-    return rows.elements
+    return wasFull && !missed.isEmpty ? nil : missed
   }
 }

@@ -15,12 +15,12 @@ package struct IndexReading: Equatable, Sendable {
   /// The tested objects that the index should have, and those of them that a search does not find.
   package var expected: Int = 0
   package var missing: Int = 0
-  /// The objects that the test has not reached.
+  /// The objects that the test has not reached, by the server's count.
   package var untested: Int = 0
   /// The length of one vector; it is not saved.
   package var dimensions: Int = 0
-  /// How many more objects a filter counts than are stored; negative for fewer.
-  package var filterSurplus: Int = 0
+  /// The stored objects that a filter does not list.
+  package var unfiltered: Int = 0
   /// Where the next test goes on, if this one ran out of time.
   var checkpoint: SliceTest.Checkpoint?
 
@@ -46,20 +46,22 @@ package struct IndexReading: Equatable, Sendable {
 
   /// What the reading says about an index that has not passed.
   package var sentence: String {
-    let (tested, all) = (Phrase.number(expected), Phrase.number(expected + untested))
+    let tested: String = Phrase.number(expected)
+    let all: String = (untested > 0 ? "up to " : "") + Phrase.number(expected + untested)
     guard let reason = result.reason else {
       let share: String = "\(untested > 0 ? "at least " : "")\(Phrase.number(missing)) of \(all)"
       return "search misses \(share) objects of \(name); none is lost"
     }
-    if filterSurplus != 0 {
-      let difference: String = filterSurplus > 0 ? "more" : "fewer"
-      return
-        "a filter counts \(Phrase.number(abs(filterSurplus))) \(difference) objects of \(name) "
-        + "than are stored"
-    }
+    if reason == .unfiltered { return filterSentence }
+    if reason == .miscounted { return "the filter of \(name) was tested only by its count" }
     let extent: String =
       expected > 0 && untested > 0 ? "tested for \(tested) of \(all) objects" : "not tested"
     return "the vector index of \(name) was \(extent): \(reason.rawValue)"
+  }
+
+  package var filterSentence: String {
+    let bound: String = untested > 0 ? "at least " : ""
+    return "a filter misses \(bound)\(Phrase.count(unfiltered, "stored object")) of \(name)"
   }
 
   var json: JSONValue {
@@ -70,12 +72,11 @@ package struct IndexReading: Equatable, Sendable {
     members["found"] = caveat == nil ? .number(Double(expected - missing)) : nil
     members["untested"] = untested > 0 ? .number(Double(untested)) : nil
     members["rebuild"] = hasRebuild ? nil : .bool(false)
-    members["filterSurplus"] = filterSurplus == 0 ? nil : .number(Double(filterSurplus))
+    members["unfiltered"] = unfiltered > 0 ? .number(Double(unfiltered)) : nil
     if let checkpoint {
-      members["lastSlice"] = .string(checkpoint.last.prefix)
+      members["lastID"] = .string(checkpoint.lastID)
       members["covered"] = .number(Double(checkpoint.covered))
       members["withoutVector"] = .number(Double(checkpoint.withoutVector))
-      members["total"] = .number(Double(checkpoint.total))
     }
     return .object(members)
   }
@@ -95,11 +96,12 @@ extension IndexReading {
       collection: name, tenant: value["tenant"]?.string, vector: value["vector"]?.string,
       result: .passed, hasRebuild: value["rebuild"]?.bool ?? true, expected: count("expected"),
       untested: count("untested"))
-    filterSurplus = Int(Int32(clamping: value["filterSurplus"]?.integer ?? 0))
-    if let prefix = value["lastSlice"]?.string, ReplicaDifference.isID(prefix) {
+    // Older releases saved by how much a count was off; only too low a count shows damage.
+    let surplus = Int(Int32(clamping: value["filterSurplus"]?.integer ?? 0))
+    unfiltered = max(count("unfiltered"), -surplus)
+    if let id = value["lastID"]?.string, ReplicaDifference.isID(id) {
       checkpoint = SliceTest.Checkpoint(
-        last: IDSlice(prefix: prefix), covered: count("covered"),
-        withoutVector: count("withoutVector"), total: count("total"))
+        lastID: id, covered: count("covered"), withoutVector: count("withoutVector"))
     }
     guard value["found"] == nil || count("found") < expected else { return }
     var caveat: String? = value["caveat"]?.string
@@ -110,6 +112,8 @@ extension IndexReading {
     }
     if caveat == nil, value["found"] != nil {
       (result, missing) = (.failed, expected - count("found"))
+    } else if unfiltered > 0 {
+      result = .unknown(.unfiltered)
     } else {
       result = .unknown(caveat.flatMap(TestResult.Reason.init) ?? .olderRelease)
     }

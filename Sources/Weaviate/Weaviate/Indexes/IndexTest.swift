@@ -35,7 +35,9 @@ package struct IndexTest {
         guard let schema = CollectionSchema(settings), NodeQuery.isPlain(schema.name),
           collections.isEmpty || collections.contains(schema.name)
         else { continue }
-        readings += test(IndexSettings.all(in: settings), of: schema)
+        var indexes: [IndexSettings] = IndexSettings.all(in: settings)
+        if indexes.isEmpty, !schema.hasTenants { indexes = [.absent(in: settings)] }
+        readings += test(indexes, of: schema)
       }
       if try isSchemaFiltered() { throw .hidden }
     } catch {

@@ -22,6 +22,8 @@ package struct KnownDamage: Equatable, Sendable {
   /// The latest readings, and the start of the run for which they hold.
   private var progress: [IndexReading] = []
   private var progressRun: Int?
+  /// By collection, the id after which the next comparison of replicas goes on.
+  package private(set) var comparisonStarts: [String: String] = [:]
 
   private static let maxIndexes = 1000
   private static let maxReadings = 50_000
@@ -96,7 +98,7 @@ package struct KnownDamage: Equatable, Sendable {
       !decided.contains(index.name) && open.contains { !$0.isGap && $0.covers(index) }
     }
     let narrowed: [IndexReading] = open.filter { index in
-      index.filterSurplus < 0 || suspected.contains { $0.covers(index) }
+      index.unfiltered > 0 || suspected.contains { $0.covers(index) }
     }
     suspected = (narrowed + suspected.filter(isUndecided)).distinct(by: \.name)
     gaps = open.filter(\.isGap) + gaps.filter(isUndecided)
@@ -107,7 +109,16 @@ package struct KnownDamage: Equatable, Sendable {
       + overwritten.filter { index in open.contains { $0.covers(index) } }
     overwritten = Array(mixed.distinct(by: \.name).prefix(Self.maxIndexes))
     if readings.allSatisfy({ $0.result == .passed }) { passedRun = run }
-    if open.contains(where: { $0.filterSurplus != 0 }) { passedRun = nil }
+    if open.contains(where: { $0.unfiltered > 0 }) { passedRun = nil }
+  }
+
+  /// Takes in how far the comparisons of a report have come in which this service took part.
+  package mutating func noteComparisons(in cluster: ClusterView, of service: String) {
+    for (collection, comparison) in cluster.views.flatMap(\.comparisons)
+    where comparison.replicas.contains(where: { $0.service == service }) {
+      comparisonStarts[collection] = comparison.nextStart
+    }
+    if comparisonStarts.count > Self.maxIndexes { comparisonStarts = [:] }
   }
 
   private mutating func noteTenants(in readings: [IndexReading]) {
@@ -134,6 +145,7 @@ package struct KnownDamage: Equatable, Sendable {
       "progress": .array(progress.map(\.json)),
       "closedTenants": .array(closedTenants.sorted().map(JSONValue.string)),
     ]
+    members["comparisonStarts"] = .object(comparisonStarts.mapValues(JSONValue.string))
     members["progressRun"] = progressRun.map { .number(Double($0)) }
     members["newerImage"] = newerImage.map(JSONValue.string)
     members["runAfterKill"] = runAfterKill.map { .number(Double($0)) }
@@ -153,6 +165,8 @@ package struct KnownDamage: Equatable, Sendable {
     overwritten = indexes("overwritten")
     progress = indexes("progress", limit: Self.maxReadings)
     progressRun = value["progressRun"]?.integer
+    comparisonStarts = (value["comparisonStarts"]?.members ?? [:]).compactMapValues(\.string)
+      .filter { ReplicaDifference.isID($0.value) }
     closedTenants = Set((value["closedTenants"]?.elements ?? []).compactMap(\.string))
     // Older releases let large and inactive indexes pass without a test.
     if value["suspected"] != nil { passedRun = value["passedRun"]?.integer }

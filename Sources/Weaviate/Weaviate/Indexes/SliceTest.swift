@@ -1,55 +1,47 @@
 import Essentials
+import JSON
 import Platform
 
-/// Tests one vector index in slices of ids.
+/// Tests whether a filter and one vector index have every id that a node stores.
 ///
-/// A filtered search skips what is not indexed, so it finds fewer objects than the filter alone
-/// counts. A slice that differs is divided until its ids can be listed, and the missing ones read.
-/// The test passes only if the slices add up to all objects.
+/// A filtered search skips what either index lacks. A slice with such ids is divided until it is
+/// small; then the filter alone tells the two apart, and the objects are read.
 final class SliceTest {
   private typealias Unknown = TestResult.Reason
 
-  /// How far a test has come without finding a gap, for the next one to go on.
+  /// How far a test has come without finding damage, for the next one to go on.
   struct Checkpoint: Equatable, Sendable {
-    var last: IDSlice
-    /// The objects in all slices up to that one, and those of them without a vector.
+    var lastID: String
+    /// The objects up to that id, and those of them without a vector.
     var covered: Int
     var withoutVector: Int
-    /// The plain count when the test began.
-    var total: Int
   }
 
-  /// An object from before the test that has a vector, and that a search did not find.
-  private struct Suspect {
-    var id: String
-    var slice: IDSlice
-    /// Whether a write of it cannot be under way any more.
-    var isOld: Bool
+  /// The objects from before the test that one index lacks.
+  private struct Lack {
+    var count: Int = 0
+    /// Whether no write of them can be under way any more.
+    var isProven: Bool = false
+    /// The first ones, for a second look.
+    var examples: [(slice: IDSlice, ids: Set<String>)] = []
   }
 
   private let queries: IndexQueries
   private let settings: IndexSettings
-  private let resumed: Checkpoint?
   private let startMilliseconds = Int(Date().timeIntervalSince1970 * 1000)
   private var reading: IndexReading
-  private var search: String = ""
-  private var total: Int
+  /// Nil while only the filter is tested.
+  private var search: String?
+  private var total: Int = 0
   private var covered: Int
   private var withoutVector: Int
-  private var suspects: [Suspect] = []
-  /// The objects that search misses in slices which were not divided.
-  private var counted: Int = 0
-  /// Whether the parts of a slice did not add up to it.
-  private var hasRemainder: Bool = false
+  private var unindexed = Lack()
+  private var unfiltered = Lack()
 
-  /// A filter costs by the ids that it matches, so slices are planned to be no larger.
-  private static let plannedSlice = 5_000
-  /// The default of `flatSearchCutoff`; it also bounds the server's memory for one search.
-  private static let maxSlice = 40_000
-  /// If so many ids in a row share so many more digits, their slice may exceed `maxSlice`.
-  private static let denseSample = (ids: 8, digits: 3)
-  /// After so many suspects, and no object without a vector, further differences are only counted.
-  private static let enoughSuspects = 10
+  /// The most objects of a slice whose missing ones are read.
+  private static let smallSlice = 100
+  /// After so many missing objects, and none without a vector, further ones are not read.
+  private static let enoughExamples = 10
   private static let longestWriteMilliseconds = 60_000
 
   init(
@@ -58,179 +50,174 @@ final class SliceTest {
   ) {
     queries = IndexQueries(node: node, index: index)
     self.settings = settings
-    resumed = checkpoint
     reading = index
     reading.checkpoint = checkpoint
-    total = checkpoint?.total ?? 0
     covered = checkpoint?.covered ?? 0
     withoutVector = checkpoint?.withoutVector ?? 0
   }
 
   func run() -> IndexReading {
     do throws(Unknown) {
-      try testIndex()
-      reading.result = .passed
+      total = try queries.total()
+      reading.result = try testSlices()
     } catch {
       reading.result = .unknown(error)
       reading.untested = max(0, total - covered)
-      suspects.removeAll { !$0.isOld }
     }
-    if !suspects.isEmpty {
+    if unfiltered.isProven {
+      reading.result = .unknown(.unfiltered)
+      reading.unfiltered = unfiltered.count
+    }
+    if unindexed.isProven {
       reading.result = .failed
-      reading.missing = suspects.count + counted
+      reading.missing = unindexed.count
     }
     reading.expected = max(reading.missing, covered - withoutVector)
-    if reading.result != .unknown(.tooSlow) { reading.checkpoint = nil }
+    if ![.tooSlow, .unfiltered].contains(reading.result.reason) { reading.checkpoint = nil }
     return reading
   }
 
-  private func testIndex() throws(Unknown) {
-    total = try queries.total()
-    guard let probe = try queries.firstObjectWithVector() else { return }
-    reading.dimensions = probe.vector.count
-    search = queries.search(near: probe)
-    switch settings.kind.test {
-    case .noTest: throw .unprovenKind
-    case .anyResult: try testWhetherEmpty(probe)
-    case .slices:
-      try walk(.all)
-      try confirmRecentSuspects()
-      if suspects.isEmpty { try requireAllCovered() }
+  /// Returns the result unless objects are missing.
+  private func testSlices() throws(Unknown) -> TestResult {
+    let kind: IndexKind.Test = settings.kind.test
+    var slices = SliceReader(
+      queries, after: reading.checkpoint?.lastID, wantsProbe: kind != .filterOnly)
+    while let slice = try slices.next() {
+      if search == nil, let probe = slices.probe {
+        reading.dimensions = queries.vector(of: probe).count
+        guard kind == .slices else { return try testUnprovenKind(near: probe, slice, &slices) }
+        search = queries.search(near: probe)
+      }
+      try test(slice)
     }
+    unfiltered = try confirmed(unfiltered, missedBy: nil)
+    unindexed = try confirmed(unindexed, missedBy: search)
+    return .passed
   }
 
-  private func testWhetherEmpty(_ probe: IndexQueries.Object) throws(Unknown) {
-    guard try !queries.hasResult(search) else { throw .unprovenKind }
+  /// Tests whether the index is empty, and the filter unless that takes more than one report.
+  private func testUnprovenKind(near probe: JSONValue, _ first: IDSlice, _ rest: inout SliceReader)
+    throws(Unknown) -> TestResult
+  {
+    // A later test has to meet an object with a vector again.
+    let checkpoint: Checkpoint? = reading.checkpoint
+    defer { reading.checkpoint = checkpoint }
+    let isEmpty: Bool = settings.kind.test == .anyResult ? try findsNothing(near: probe) : false
+    defer { if isEmpty { unindexed = Lack(count: max(1, covered - withoutVector), isProven: true) } }
+    try test(first)
+    guard total <= SliceReader.maxObjects || queries.listing.node.secondsLeft.isInfinite else {
+      throw .unprovenKind
+    }
+    while let slice = try rest.next() { try test(slice) }
+    unfiltered = try confirmed(unfiltered, missedBy: nil)
+    return .unknown(.unprovenKind)
+  }
+
+  private func findsNothing(near probe: JSONValue) throws(Unknown) -> Bool {
+    let search: String = queries.search(near: probe)
+    guard try !queries.hasResult(search) else { return false }
     Poller.sleep(seconds: 0.5)
     guard try !queries.isIndexing(), try queries.total() == total else { throw .queued }
-    guard try !queries.hasResult(search) else { throw .unprovenKind }
-    suspects = [Suspect(id: probe.id, slice: .all, isOld: true)]
-    covered = total
-    counted = max(0, total - 1)
+    return try !queries.hasResult(search)
   }
 
   // MARK: Slices
 
-  /// Tests a slice of unknown size; one that may be large is divided without being counted.
-  private func walk(_ slice: IDSlice) throws(Unknown) {
-    if let last = resumed?.last, slice.isDone(after: last) { return }
-    let isBegun: Bool = resumed.map { slice.encloses($0.last) } ?? false
-    if !isBegun, try !mayBeLarge(slice) { return try test(slice, stored: queries.count(in: slice)) }
-    for part in slice.parts { try walk(part) }
-  }
-
-  private func mayBeLarge(_ slice: IDSlice) throws(Unknown) -> Bool {
-    guard !slice.hasMixedCase else { return false }
-    if slice.share(of: total) > Self.plannedSlice { return true }
-    guard total - covered >= Self.maxSlice else { return false }
-    // Ids that count up, or begin with a time, all lie in a few slices.
-    let sample = try queries.objects(after: slice.cursor, limit: Self.denseSample.ids)
-    guard sample.count == Self.denseSample.ids else { return false }
-    let start: Substring = sample[0].id.prefix(slice.prefix.count + Self.denseSample.digits)
-    return start.hasPrefix(slice.prefix.lowercased())
-      && sample.allSatisfy { $0.id.hasPrefix(start) }
-  }
-
-  private func test(_ slice: IDSlice, stored: Int) throws(Unknown) {
-    guard stored > 0 else { return finish(slice, stored: 0) }
-    guard stored < Self.maxSlice else { return try divide(slice, stored: stored) }
-    let found: Int = try queries.count(in: slice, foundBy: search, limit: stored)
-    // A new object would stand in for a missing one, so the count must not have changed.
-    let after: Int = try queries.count(in: slice)
-    if found == stored, after == stored { return finish(slice, stored: stored) }
-    guard max(stored, after) < settings.exactBelow else { return try divide(slice, stored: after) }
-    if suspects.count >= Self.enoughSuspects, withoutVector == 0, after == stored {
-      counted += max(0, stored - found)
-    } else if after < queries.maxListed, let ids = try queries.ids(in: slice, missedBy: search) {
-      try examine(ids, in: slice)
+  private func test(_ slice: IDSlice) throws(Unknown) {
+    guard let missed = try queries.ids(in: slice, missedBy: search) else { return try divide(slice) }
+    guard !missed.isEmpty else { return finish(slice) }
+    let isSmall: Bool = slice.objects.count <= Self.smallSlice
+    let isSearchKnown: Bool = unindexed.count >= Self.enoughExamples && withoutVector == 0
+    let isFilterKnown: Bool = unfiltered.count >= Self.enoughExamples
+    guard isSmall || isSearchKnown || isFilterKnown, try isExact(in: slice),
+      let ofFilter = try queries.ids(in: slice, missedBy: nil)?.intersection(missed)
+    else { return try divide(slice) }
+    let ofSearch: Set<String> = search == nil ? [] : missed.subtracting(ofFilter)
+    let needsReads: Bool = !ofSearch.isEmpty && !isSearchKnown || !ofFilter.isEmpty && !isFilterKnown
+    if !needsReads {
+      unindexed.count += ofSearch.count
+      unfiltered.count += ofFilter.count
+    } else if isSmall {
+      try examine(missedByFilter: ofFilter, in: slice)
+      try examine(missedBySearch: ofSearch, in: slice)
     } else {
-      return try divide(slice, stored: after)
+      return try divide(slice)
     }
-    finish(slice, stored: after)
+    finish(slice)
   }
 
-  private func finish(_ slice: IDSlice, stored: Int) {
-    covered += stored
-    guard suspects.isEmpty, !hasRemainder else { return }
-    reading.checkpoint = Checkpoint(
-      last: slice, covered: covered, withoutVector: withoutVector, total: resumed?.total ?? total)
+  private func isExact(in slice: IDSlice) throws(Unknown) -> Bool {
+    guard search != nil else { return true }
+    return try queries.entries(in: slice) < settings.exactBelow
   }
 
-  private func divide(_ slice: IDSlice, stored: Int) throws(Unknown) {
-    guard !slice.parts.isEmpty else { throw .unsupported }
-    var sum = 0
-    for part in slice.parts where !part.endsInCapital || sum != stored {
-      let count: Int = try queries.count(in: part)
-      sum += count
-      // No writer explains this much, so the server misreads the filter.
-      guard sum <= 2 * stored + queries.maxListed else { throw .unsupported }
-      try test(part, stored: count)
-    }
-    if sum != stored, try queries.count(in: slice) == stored { hasRemainder = true }
+  private func divide(_ slice: IDSlice) throws(Unknown) {
+    let parts: [IDSlice] = slice.parts
+    guard !parts.isEmpty else { throw .unsupported }
+    for part in parts { try test(part) }
   }
 
-  // MARK: The sum
-
-  /// Fails unless the slices add up to the plain count, or else to the objects that are listed.
-  private func requireAllCovered() throws(Unknown) {
-    let totals: [Int] = [resumed?.total ?? total, total, try queries.total()].sorted()
-    if !hasRemainder, (totals[0]...totals[2]).contains(covered) { return }
-    let mayList: Bool = total < Self.maxSlice || queries.node.secondsLeft.isInfinite
-    guard totals[0] == totals[2], mayList else { throw .incomplete }
-    let listed: Int = try countUnchangedObjects()
-    if listed == covered { return }
-    // Objects that came and went between two reports leave no trace in the listing.
-    guard resumed == nil, try queries.total() == total else { throw .incomplete }
-    reading.filterSurplus = covered - listed
-    throw .miscounted
-  }
-
-  /// Counts by listing; it fails if somebody has written since the test began.
-  private func countUnchangedObjects() throws(Unknown) -> Int {
-    var count = 0
-    var page = try queries.objects(after: "", limit: queries.maxListed)
-    while let last = page.last {
-      guard page.allSatisfy({ $0.written < startMilliseconds }) else { throw .incomplete }
-      count += page.count
-      page = try queries.objects(after: last.id, limit: queries.maxListed)
-    }
-    return count
+  private func finish(_ slice: IDSlice) {
+    covered += slice.objects.count
+    if reading.dimensions == 0 { withoutVector += slice.objects.count }
+    guard unindexed.count + unfiltered.count == 0, let last = slice.objects.last else { return }
+    reading.checkpoint = Checkpoint(lastID: last.id, covered: covered, withoutVector: withoutVector)
   }
 
   // MARK: Missing objects
 
-  /// Reads the objects that a search did not find.
-  private func examine(_ ids: [String], in slice: IDSlice) throws(Unknown) {
-    var found: [Suspect] = []
-    var vectorless = 0
-    for id in ids {
-      let object = try queries.object(id)
-      if object.vector.isEmpty {
-        vectorless += 1
-      } else if object.written < startMilliseconds {
-        let isOld: Bool = object.written < startMilliseconds - Self.longestWriteMilliseconds
-        found.append(Suspect(id: id, slice: slice, isOld: isOld))
-      }
+  private func examine(missedByFilter ids: Set<String>, in slice: IDSlice) throws(Unknown) {
+    guard !settings.hidesExpiredObjects else { return }
+    let stored: [ListedObject] = try unchanged(ids).map(\.object)
+    try add(stored, in: slice, missedBy: nil, to: &unfiltered)
+  }
+
+  private func examine(missedBySearch ids: Set<String>, in slice: IDSlice) throws(Unknown) {
+    let stored = try unchanged(ids)
+    let withVector: [ListedObject] = stored.filter(\.hasVector).map(\.object)
+    if !withVector.isEmpty, try queries.isIndexing() { throw .queued }
+    try add(withVector, in: slice, missedBy: search, to: &unindexed)
+    withoutVector += stored.count - withVector.count
+  }
+
+  /// Reads objects, and leaves out those that were written or deleted since the test began.
+  private func unchanged(_ ids: Set<String>) throws(Unknown)
+    -> [(object: ListedObject, hasVector: Bool)]
+  {
+    var found: [(object: ListedObject, hasVector: Bool)] = []
+    for id in ids.sorted() {
+      let value: JSONValue = try queries.object(id)
+      guard let object = ListedObject(value), object.written < startMilliseconds else { continue }
+      found.append((object, !queries.vector(of: value).isEmpty))
     }
-    if !found.isEmpty, try queries.isIndexing() { throw .queued }
-    suspects += try stillMissing(found)
-    withoutVector += vectorless
+    return found
+  }
+
+  /// Adds the objects that the same query misses once more.
+  private func add(
+    _ objects: [ListedObject], in slice: IDSlice, missedBy search: String?, to lack: inout Lack
+  ) throws(Unknown) {
+    guard !objects.isEmpty else { return }
+    let missed: Set<String>? = try queries.ids(in: slice, missedBy: search)
+    let lasting: [ListedObject] = objects.filter { missed?.contains($0.id) ?? true }
+    guard let oldest = lasting.map(\.written).min() else { return }
+    lack.count += lasting.count
+    if oldest < startMilliseconds - Self.longestWriteMilliseconds { lack.isProven = true }
+    if lack.examples.count < Self.enoughExamples {
+      lack.examples.append((slice, Set(lasting.map(\.id))))
+    }
   }
 
   /// A batch stores its objects before it indexes them, so recent ones count only if nothing moves.
-  private func confirmRecentSuspects() throws(Unknown) {
-    guard !suspects.isEmpty, !suspects.contains(where: \.isOld) else { return }
+  private func confirmed(_ lack: Lack, missedBy search: String?) throws(Unknown) -> Lack {
+    guard lack.count > 0, !lack.isProven else { return lack }
     Poller.sleep(seconds: 0.5)
-    let lasting: [Suspect] = try stillMissing(suspects)
-    if lasting.isEmpty, counted == 0 { return suspects = [] }
-    guard lasting.count == suspects.count, try queries.total() == total else { throw .queued }
-  }
-
-  private func stillMissing(_ earlier: [Suspect]) throws(Unknown) -> [Suspect] {
-    var ids: Set<String> = []
-    for slice in Set(earlier.map(\.slice)) {
-      ids.formUnion(try queries.ids(in: slice, missedBy: search) ?? earlier.map(\.id))
+    var arrived = 0
+    for (slice, ids) in lack.examples {
+      arrived += ids.subtracting(try queries.ids(in: slice, missedBy: search) ?? ids).count
     }
-    return earlier.filter { ids.contains($0.id) }
+    if arrived == lack.count { return Lack() }
+    guard arrived == 0, try queries.total() == total else { throw .queued }
+    return Lack(count: lack.count, isProven: true)
   }
 }

@@ -76,6 +76,11 @@ package struct HTTPResponse: Equatable, Sendable {
         || message.contains("oidc auth is not configured"))
   }
 
+  /// Whether the request was refused for a limit above QUERY_MAXIMUM_RESULTS.
+  package var exceedsMaxResults: Bool {
+    !isSuccess && message.contains("query maximum results exceeded")
+  }
+
   /// The server's error message, or the beginning of the body.
   package var message: String {
     if status == 0 { return problem }

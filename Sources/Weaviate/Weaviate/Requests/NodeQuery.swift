@@ -23,6 +23,10 @@ package struct NodeQuery: Sendable {
   package var indexTestSeconds: Double?
   /// The seconds for comparing the objects of replicas; nil for a part of the timeout.
   package var comparisonSeconds: Double?
+  /// By collection, the id after which that comparison goes on.
+  package var comparisonStarts: [String: String] = [:]
+  /// Whether replicas are compared although they count alike.
+  package var comparesEqualCounts: Bool = false
   /// Gives the keys of the nodes that refuse `bearer`, or would.
   package var ownKeys: @Sendable ([NodeEndpoint]) -> [NodeEndpoint: String] = { _ in [:] }
   /// Seconds for one response; a server gives up on its peers after 30.
@@ -86,10 +90,10 @@ package struct NodeQuery: Sendable {
       details.map { Exchange($0.endpoint, $0.request, bearer: keys[$0.endpoint] ?? nil) })
     let detailed: [Exchange] = withOwnCounts(surveyed, general: completed)
     outcome.responses += (detailed + send(detailed.compactMap(Self.readAfterCount))).map(\.saved)
-    let recounted = recounts(of: detailed, schemas: completed)
+    let recounted: [SavedResponse] = recounts(of: detailed, schemas: completed)
     outcome.responses += recounted
-    if !recounted.isEmpty, alive == endpoints {
-      outcome.responses += comparisons(outcome.responses, keys)
+    if comparesEqualCounts || !recounted.isEmpty {
+      outcome.responses += comparisons(after: outcome.responses, keys)
     }
     let tested = ready.filter { $0.saved.status == 200 }.map(\.endpoint).filter {
       indexTestServices.contains($0.service) && !silent.contains($0)
@@ -143,32 +147,20 @@ package struct NodeQuery: Sendable {
       source: node.base + request.path)
   }
 
-  /// Compares the objects of the replicas whose counts still differ, for some seconds in all.
-  private func comparisons(_ responses: [SavedResponse], _ keys: [NodeEndpoint: String?])
+  /// Compares the ids of replicas, for some seconds in all.
+  private func comparisons(after responses: [SavedResponse], _ keys: [NodeEndpoint: String?])
     -> [SavedResponse]
   {
-    let seconds: Double = comparisonSeconds ?? remainingSeconds / 3
-    let readers: [NodeReader] = endpoints.map { reader(of: $0, keys, seconds: seconds) }
-    let differing = Placement(ClusterView(expected: [], responses: responses)).collections.filter {
-      $0.countsDiffer && CountChecks.areReplicas($0, nodes: endpoints.count)
-    }
-    return differing.map(\.name).compactMap { name in
-      progress("comparing the replicas of \(name)")
-      let count: Int? = try? ReplicaDifference.compare { after in
-        try readers.map { node in
-          let page: JSONValue = try node.get(
-            "/v1/objects?class=\(name)&limit=\(min(200, maxResults))&after=\(after)")
-          guard let versions = ReplicaDifference.versions(in: page, after: after) else {
-            throw TestResult.Reason.noAnswer
-          }
-          return versions
-        }
-      } visit: { difference in
-        throw difference
-      }
-      guard let count, count > 0 else { return nil }
-      return result(.equalObjects(name), ["count": .number(Double(count))], endpoints[0])
-    }
+    guard endpoints.count > 1 else { return [] }
+    let seconds: Double = comparisonSeconds ?? max(0, remainingSeconds) / 5
+    // A page that has begun in time may be read to its end.
+    let readers = endpoints.map { ($0.service, reader(of: $0, keys, seconds: 2 * seconds)) }
+    let comparisons = TimedComparisons(
+      cluster: ClusterView(expected: [], responses: responses),
+      readers: Dictionary(readers) { first, _ in first }, starts: comparisonStarts,
+      includesEqualCounts: comparesEqualCounts)
+    return comparisons.run(seconds: seconds, progress: progress).sorted { $0.key < $1.key }
+      .map { name, comparison in result(.comparison(name), comparison.json.members, endpoints[0]) }
   }
 
   /// Counts again where the counts differ, until writes explain that or a second has passed.

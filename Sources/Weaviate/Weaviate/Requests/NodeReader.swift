@@ -30,6 +30,12 @@ package struct NodeReader {
 
   /// The response without the properties of objects; null for an object that does not exist.
   func get(_ path: String, graphQL: String? = nil) throws(TestResult.Reason) -> JSONValue {
+    let response: HTTPResponse = try response(to: path, graphQL: graphQL)
+    if response.status == 404, path.hasPrefix("/v1/objects/") { return .null }
+    return try Self.value(of: response)
+  }
+
+  func response(to path: String, graphQL: String? = nil) throws(TestResult.Reason) -> HTTPResponse {
     guard secondsLeft > 0 else { throw .tooSlow }
     // A server logs an error if its client hangs up, so the last request may outlast the test.
     var request = HTTPRequest(
@@ -37,8 +43,10 @@ package struct NodeReader {
       body: graphQL.map(HTTPRequest.graphQLBody),
       timeout: min(secondsLeft + Self.overtimeSeconds, Self.maxResponseSeconds))
     request.isOfDataTest = true
-    let response: HTTPResponse = transport.response(to: request)
-    if response.status == 404, path.hasPrefix("/v1/objects/") { return .null }
+    return transport.response(to: request)
+  }
+
+  static func value(of response: HTTPResponse) throws(TestResult.Reason) -> JSONValue {
     if !response.isSuccess, response.message.contains("api is disabled") { throw .graphQLOff }
     guard response.status == 200, let value = JSONValue(response.body, leavingOut: ["properties"])
     else {

@@ -18,6 +18,7 @@ extension SavedResponse.APIRequest {
     case .count(let collection): "count-\(collection)"
     case .ownCount(let collection): "count-own-\(collection)"
     case .recount(let collection, let isOwn): "recount-\(isOwn ? "own-" : "")\(collection)"
+    case .comparison(let collection): "comparison-\(collection)"
     case .equalObjects(let collection): "equal-objects-\(collection)"
     case .repair: "repair"
     case .damage: "known-damage"
@@ -38,7 +39,7 @@ extension SavedResponse.APIRequest {
     let prefixes: KeyValuePairs<String, (String) -> Self> = [
       "shards-": Self.shards, "sharding-state-": Self.shardingState, "count-own-": Self.ownCount,
       "count-": Self.count, "first-object-": Self.firstObject, "nodes-verbose-": Self.nodesOf,
-      "tenants-": Self.tenants, "equal-objects-": Self.equalObjects,
+      "tenants-": Self.tenants, "equal-objects-": Self.equalObjects, "comparison-": Self.comparison,
       "recount-own-": { .recount($0, isOwn: true) }, "recount-": { .recount($0, isOwn: false) },
     ]
     if let request = name == "statistics" ? .statistics : fixed.first(where: { $0.name == name }) {

@@ -17,7 +17,9 @@ package struct SavedResponse: Sendable {
     case ownCount(String)
     /// The same count a moment later, where the first ones differed.
     case recount(String, isOwn: Bool)
-    /// How many objects all nodes list alike although their counts differ; no object is saved.
+    /// The `ReplicaComparison` of a collection; no object is saved.
+    case comparison(String)
+    /// What older releases saved instead: how many objects all nodes list alike.
     case equalObjects(String)
     /// The id of one stored object of a collection, without its properties (GraphQL Get).
     case firstObject(String)

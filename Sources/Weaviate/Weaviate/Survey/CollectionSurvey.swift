@@ -86,7 +86,8 @@ package struct CollectionSurvey: Encodable, Equatable, Sendable {
     let unreadable = cluster.views.filter { $0.unreadable.contains(collection.name) }
     if !unreadable.isEmpty {
       let names = unreadable.map(\.displayName).joined(separator: ", ")
-      survey.agreement = .no
+      let isReadElsewhere: Bool = cluster.views.contains { $0.hasObject[collection.name] == true }
+      if survey.agreement != .no { survey.agreement = isReadElsewhere ? .no : .unknown }
       survey.issues.append("counted, but no object can be read on \(names)")
     }
     return survey
@@ -164,11 +165,14 @@ package struct CollectionSurvey: Encodable, Equatable, Sendable {
   ) {
     if objects.isEmpty {
       if shards > 0 || !schemaOn.isEmpty { isUnknown = true }
-    } else if collection.countsDiffer {
+    } else if collection.isUndecided {
+      isUnknown = true
+      issues.append("the counts differ, and not all ids were compared")
+    } else if collection.objectsDiffer {
       differs = true
       let lacksRepair = factor > 1 && isAsync != true
       issues.append(
-        "the nodes count differently"
+        (collection.comparison?.phrase ?? "the nodes count differently")
           + (lacksRepair ? ", and no async replication repairs that" : ""))
     }
   }

@@ -145,17 +145,8 @@ extension ClusterRepair {
     return (active, all.inactive.count)
   }
 
-  /// The objects that a node holds itself; nil if it cannot count them.
-  func count(_ partition: CopyPartition, on node: RepairNode) throws -> Int? {
+  /// The count of a node's own objects, with dead entries; nil if it cannot count them.
+  func upperBound(of partition: CopyPartition, on node: RepairNode) throws -> Int? {
     OwnCount.read(try send(node, "/v1/graphql", .post, body: OwnCount.query(partition)), partition)
-  }
-
-  /// The count of a replicated collection that these nodes agree on; nil unless it is above 0.
-  func agreedCount(_ collection: CollectionSchema, on nodes: [RepairNode]) throws -> Int? {
-    guard collection.factor > 1, !collection.hasTenants else { return nil }
-    let counts = Set(
-      try nodes.map { try count(CopyPartition(collection: collection.name), on: $0) })
-    guard counts.count == 1, let only = counts.first, let only, only > 0 else { return nil }
-    return only
   }
 }

@@ -1,5 +1,6 @@
 import Basics
 import Weaviate
+import WeaviateCopy
 
 /// The end of a repair: what is lost, and what is left behind.
 extension ClusterRepair {
@@ -8,7 +9,7 @@ extension ClusterRepair {
     -> [String]
   {
     let sharded = try collections(on: nodes[0]).filter {
-      check.counts[$0.name] ?? 0 > 0 && $0.desiredShards ?? 1 > 1
+      !$0.hasTenants && $0.desiredShards ?? 1 > 1
     }
     // During a split, writes to some shards are refused; the inventory says which had objects.
     let split = journal.inventory.settings { !journal.aside.isEmpty && !journal.aside.contains($0) }
@@ -22,9 +23,11 @@ extension ClusterRepair {
         !filled.contains("\(folder)/\(shard)") && holders.isSubset(of: names)
           && (split[collection.name] == nil || listed.contains("\(folder)/\(shard)"))
       }
+      guard empty > 0 else { return nil }
+      let partition = CopyPartition(collection: collection.name)
       return ShardLoss(
         collection: collection.name, empty: empty, total: holders.count,
-        objects: check.counts[collection.name] ?? 0)
+        objects: try compare(partition, on: [nodes[0]]).replicas[0].listed)
     }
     for loss in found where !loss.isCertain {
       check.unseen.insert("whether the empty shards of \(loss.collection) ever held objects")

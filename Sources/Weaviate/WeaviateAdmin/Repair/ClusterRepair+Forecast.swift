@@ -31,7 +31,7 @@ extension ClusterRepair {
         schema.append(collection)
         guard wanted.contains(node) || collection.factor > 1 else { continue }
         let parts = try? tenants(of: collection, on: node)
-        let counts: [Int] = try (parts?.active ?? []).compactMap { try count($0, on: node) }
+        let counts: [Int] = try (parts?.active ?? []).compactMap { try upperBound(of: $0, on: node) }
         if parts?.inactive != 0 || counts.count != parts?.active.count {
           uncounted.append(collection.name)
         }
@@ -43,7 +43,7 @@ extension ClusterRepair {
       uncounted.isEmpty ? "" : ", and those of \(uncounted.distinct().listed(max: 3)) (not counted)"
     let room: [String] = try rooms(for: schema, settingAside: wanted).map(\.phrase)
     let work: String =
-      "The repair copies up to \(Phrase.count(copied, "object")), and fills new replicas with "
+      "The repair copies up to \(Phrase.count(copied, "object")), and fills new replicas with up to "
       + "\(Phrase.number(replicated.values.reduce(0, +)))\(more). All nodes stop for its first steps, "
       + "and the clients until its end, which takes hours for a million objects. It needs "
       + "\(room.joined(separator: ", and "))."
@@ -55,7 +55,8 @@ extension ClusterRepair {
     let rebuild: String =
       "Where search misses objects after the fill, the vector index is rebuilt: the clients stop, "
       + "that node restarts twice, and its search finds nothing meanwhile."
-    guard (try? leaders(of: nodes).count) == 1, let backlog = try? fillBacklog(),
+    var filled: Set<String> = []
+    guard (try? leaders(of: nodes).count) == 1, let backlog = try? fillBacklog(skipping: &filled),
       let rooms = try? rooms(for: collections(on: nodes[0]), settingAside: [])
     else { return [rebuild] }
     let room: String = rooms.map(\.phrase).joined(separator: ", and ")

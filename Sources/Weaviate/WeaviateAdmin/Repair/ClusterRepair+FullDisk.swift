@@ -98,11 +98,6 @@ extension ClusterRepair {
     try collections(on: readyNode()).allSatisfy { try othersHold($0, of: node) }
   }
 
-  private func othersHold(_ collection: CollectionSchema, of node: RepairNode) throws -> Bool {
-    let own = try count(CopyPartition(collection: collection.name), on: node) ?? 0
-    return try agreedCount(collection, on: nodes.filter { $0 != node }).map { $0 >= own } ?? false
-  }
-
   /// Moves a replica aside if the others hold all of it and a second copy has room.
   private func replace(_ collection: CollectionSchema, on node: RepairNode) throws -> Bool {
     let folder = collection.name.lowercased()

@@ -340,10 +340,10 @@ extension ClusterRepair {
 
 extension IndexReading {
   /// Whether the test may decide once nobody writes.
-  fileprivate var isBlurredByWrites: Bool { [.queued, .incomplete].contains(result.reason) }
+  fileprivate var isBlurredByWrites: Bool { result.reason == .queued }
 
   /// Whether it shows damage, or may, although the index was just rebuilt.
-  fileprivate var outlastsRebuild: Bool { isGap || [.queued, .miscounted].contains(result.reason) }
+  fileprivate var outlastsRebuild: Bool { isGap || [.queued, .unfiltered].contains(result.reason) }
 }
 
 extension RepairNode {

@@ -92,7 +92,8 @@ extension ClusterRepair {
 
   /// Fails unless the other nodes hold a whole collection, so that one replica can be given up.
   func requireCopy(of collection: CollectionSchema, on others: [RepairNode]) throws {
-    guard try agreedCount(collection, on: others) == nil else { return }
+    let comparison: ReplicaComparison? = try compareSources(of: collection, on: others)
+    guard comparison?.idsDiffer != false else { return }
     let (name, reason) = (collection.name, "no complete copy of \(collection.name) is known")
     guard try others.allSatisfy({ try isReady($0) }) else {
       throw try refusal(needing: others, "\(reason), because another node is not ready")
@@ -100,14 +101,12 @@ extension ClusterRepair {
     guard !collection.hasTenants else {
       throw refusal(toRepair: name, readingFrom: others, "\(reason), because it has tenants")
     }
-    let counts: [Int] = try others.compactMap { try count(CopyPartition(collection: name), on: $0) }
-    guard counts.count == others.count, counts.contains(where: { $0 > 0 }) else {
+    guard let comparison else {
       throw refusal(
-        toRepair: name, readingFrom: others, "\(reason), because other nodes count no objects")
+        toRepair: name, readingFrom: others, "\(reason), because other nodes list no objects")
     }
-    let numbers: String = zip(others, counts).map { "\($0.service) \($1)" }.joined(separator: ", ")
     throw refusal(
-      .countsDiffer, "\(reason), because the counts of the other nodes differ (\(numbers))",
+      .countsDiffer, "\(reason), because the other nodes differ (\(comparison.phrase))",
       next: "Stop the clients, and run `\(command("fill --yes"))`. When those nodes have "
         + "caught up, run {command} again")
   }

@@ -38,13 +38,16 @@ extension ClusterRepair {
     }
   }
 
-  /// How far the replicas are behind the fullest of each, by their counts; nil if none is.
-  func fillBacklog() throws -> Pending? {
+  /// The objects that replicas lack; nil without any. Partitions that lack none join `filled`.
+  func fillBacklog(skipping filled: inout Set<String>) throws -> Pending? {
     var lacking = 0
     for collection in try collections(on: nodes[0]) where collection.factor > 1 {
-      for partition in try partitions(of: collection, on: nodes[0]) {
-        let counts: [Int] = try nodes.compactMap { try count(partition, on: $0) }
-        lacking += (counts.max() ?? 0) * counts.count - counts.reduce(0, +)
+      for partition in try partitions(of: collection, on: nodes[0])
+      where !filled.contains(partition.displayName) {
+        // `verify` names a partition that cannot be listed.
+        guard let missing = try? compare(partition, on: nodes).missingCopies else { continue }
+        if missing == 0 { filled.insert(partition.displayName) }
+        lacking += missing
       }
     }
     return lacking == 0
@@ -58,7 +61,8 @@ extension ClusterRepair {
     guard options.isConfirmed, try nodes.allSatisfy({ try isReady($0) }),
       try leaders(of: nodes).count < 2, try !areAddressesSwapped()
     else { return }
-    if let problem = try follow(idleFor: 120, { try? fillBacklog() }) {
+    var filled: Set<String> = []
+    if let problem = try follow(idleFor: 120, { try? fillBacklog(skipping: &filled) }) {
       host.log("note: \(problem)")
     }
     let hasGap: Bool = try openIndexes(through: nodes).contains(where: \.reading.isGap)
@@ -83,12 +87,12 @@ extension ClusterRepair {
       && !active.contains(where: replicasDiffer)
   }
 
+  /// A replica that cannot be listed is not known to be like the others.
   private func replicasDiffer(_ partition: CopyPartition) throws -> Bool {
-    try Set(nodes.map { try count(partition, on: $0) }).count > 1
-      || replicaProblem(of: partition) != nil
+    do { return try replicaProblem(of: partition) != nil } catch RepairError.failed { return true }
   }
 
-  /// Repairs the collections whose replicas differ in their counts, ids or versions, at once.
+  /// Repairs the collections whose replicas differ in their ids or versions, at once.
   package func readRepair() throws {
     try wait(for: nodes)
     let all = try collections(on: nodes[0]).filter { $0.factor > 1 }
@@ -113,7 +117,7 @@ extension ClusterRepair {
   /// Reads each object that still differs at ALL; a missed delete needs the user's decision.
   private func hasMissedDeletes(_ partition: CopyPartition) throws -> Bool {
     var deleted = 0
-    try forEachDifference(in: partition) { difference in
+    try compare(partition, on: nodes) { difference in
       let response = try send(nodes[0], partition.repairPath(difference.id))
       if response.isDeleteConflict { deleted += 1 }
     }

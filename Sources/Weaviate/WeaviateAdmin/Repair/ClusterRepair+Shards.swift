@@ -157,7 +157,7 @@ extension ClusterRepair {
         let folder = collection.name.lowercased()
         let shards = Set(named.filter { $0.folder == folder }.map(\.shard)).sorted()
         guard !shards.isEmpty else { continue }
-        let isClosed = try count(CopyPartition(collection: collection.name), on: node) == nil
+        let isClosed = try !isOpen(CopyPartition(collection: collection.name), on: node)
         if collection.factor > 1 {
           guard isClosed else { continue }
           try requireCopy(of: collection, on: nodes.filter { $0 != node })

@@ -51,6 +51,7 @@ extension ClusterRepair {
     verdict.remarks += journal.deletedSince.sorted(by: <).map { collection, count in
       "\(count.counting("object")) of \(collection) vanished after being copied, taken for deleted"
     }
+    verdict.remarks += check.unlisted.sorted().prefix(10).map(ReadCheck.remark)
     if !emptied.isEmpty { verdict.next = "Import the objects of the lost shards again" }
     if strays != nil { verdict.next = RepairError.advice(recovery) }
     verdict.hasOldFiles = try listLeftovers(
@@ -105,15 +106,18 @@ extension ClusterRepair {
     }
     let open: [OpenIndex] = try testOfIndexes()
     let gaps = open.filter(\.reading.isGap).sorted { $0.reading.missing > $1.reading.missing }
+    let unfiltered: [OpenIndex] = open.filter { $0.reading.result == .unknown(.unfiltered) }
     let undecided: [OpenIndex] =
       isRepair ? open.filter { !$0.reading.isGap } : suspects(among: open)
+    try record { journal in
+      journal.unmended = journal.unmended.filter { name, _ in open.contains { $0.reading.name == name } }
+    }
     let untested: [String] = check.results.compactMap { subject, result in
       result.reason.map { "\(subject) was not tested: \($0.rawValue)" }
     }.sorted()
-    let miscounts: [Miscount] = check.miscounts.values.sorted { $0.phrase < $1.phrase }
     verdict.shortfalls =
-      wholeness.faults.map(Wholeness.phrase) + miscounts.prefix(10).map(\.phrase)
-      + (gaps + undecided).phrases
+      wholeness.faults.map(Wholeness.phrase)
+      + (gaps + unfiltered + undecided.filter { !unfiltered.contains($0) }).phrases
       + (isRepair ? untested : [])
     for note in isRepair
       ? [] : untested + open.filter({ !$0.reading.isGap && !undecided.contains($0) }).phrases
@@ -129,8 +133,8 @@ extension ClusterRepair {
       verdict.next = "Run `\(command("rebuild-index --yes"))`"
     } else if !wholeness.faults.isEmpty {
       verdict.next = "Run `logtriage`, which shows the repair"
-    } else if let miscount = miscounts.first {
-      verdict.next = wayOn(from: miscount)
+    } else if let first = unfiltered.first {
+      verdict.next = wayOn(fromDamagedFilter: first, in: schema)
     } else if gaps.contains(where: { !journal.isBeyondRepair($0.reading, in: schema) }) {
       verdict.next = "Run `\(command("rebuild-index --yes"))`"
     } else if !gaps.isEmpty {
@@ -143,12 +147,12 @@ extension ClusterRepair {
     }
   }
 
-  private func wayOn(from miscount: Miscount) -> String {
-    let name: String = miscount.collection.name
-    guard miscount.collection.canBeRefilled else {
+  private func wayOn(fromDamagedFilter index: OpenIndex, in schema: [CollectionSchema]) -> String {
+    let name: String = index.reading.collection
+    guard schema.contains(where: { $0.name == name && $0.canBeRefilled }) else {
       return "Import the objects of \(name) into a new collection, and keep this one until then"
     }
-    let refill = command("repair-shards --yes", ["--collection", name, miscount.node.service])
+    let refill = command("repair-shards --yes", ["--collection", name, index.node.service])
     return "Pause the programs that write, and run `\(refill)`"
   }
 
@@ -166,14 +170,8 @@ extension ClusterRepair {
 
   /// Waits while replicas fill, and two minutes for anything else.
   private func waitUntilWhole(_ check: inout DataCheck) throws -> Wholeness {
-    var earlier = 0
     let problem: String? = try follow(idleFor: 120) {
-      let backlog: Pending? = try? fillBacklog()
-      defer { earlier = backlog?.count ?? 0 }
-      // A comparison of all objects would only slow the fill down.
-      if let backlog, backlog.count < earlier { return backlog }
-      let found: Pending? = try wholeness().obstacle.map { Pending($0) } ?? dataProblem(&check)
-      return found.map { Pending($0.phrase, count: backlog?.count ?? $0.count) }
+      try wholeness().obstacle.map { Pending($0) } ?? dataProblem(&check)
     }
     if let problem { throw try unverified(problem, next: check.next[problem]) }
     // A node that has just started can lack a shard or a module for some seconds.
@@ -192,7 +190,9 @@ extension ClusterRepair {
       NodeEndpoint(service: $0.service, node: $0.name, base: try base(of: $0))
     }
     var query = NodeQuery(endpoints, transport: transport)
-    (query.timeout, query.comparisonSeconds) = (60, options.timeout ?? Self.patience)
+    query.timeout = 60
+    // `dataProblem` compares all ids.
+    query.comparisonSeconds = 0
     query.maxResults = maxResults
     for (node, endpoint) in zip(nodes, endpoints) {
       query.acceptedKeys[endpoint] = try acceptedKey(of: node)

@@ -129,14 +129,17 @@ final class OldData {
     try repair.record { $0.inventory.schemas[owner.service] = original }
   }
 
-  /// Whether the node has loaded every shard of a collection, and counts no object in any.
+  /// Whether the node has loaded every shard of a collection, and lists no object in any.
   func holdsOnlyDeletes(_ name: String) throws -> Bool {
     guard let collection = try repair.collections(on: node).first(where: { $0.name == name }) else {
       return true
     }
     let (active, inactive) = try repair.tenants(of: collection, on: node)
-    guard inactive == 0, try active.allSatisfy({ try repair.count($0, on: node) == 0 }) else {
-      return false
+    guard inactive == 0 else { return false }
+    for partition in active {
+      guard try repair.isOpen(partition, on: node),
+        try repair.compare(partition, on: [node]).replicas[0].listed == 0
+      else { return false }
     }
     let list = JSONValue(try repair.send(node, "/v1/nodes/\(name)?output=verbose").body)
     let shards: [NodeStatus.Shard] = NodeStatus.all(in: list).flatMap { $0.shards ?? [] }

@@ -180,11 +180,7 @@ extension ClusterRepair {
   /// Tests the indexes of some collections through these nodes; all of them for no names.
   func testedIndexes(of names: [String] = [], through wanted: [RepairNode]) throws -> [OpenIndex] {
     try wanted.flatMap { node -> [OpenIndex] in
-      var reader = try NodeReader(
-        base: base(of: node), bearer: acceptedKey(of: node), transport: transport,
-        seconds: options.timeout ?? .infinity)
-      reader.isInterrupted = { [host] in host.isInterrupted }
-      reader.maxResults = maxResults
+      let reader: NodeReader = try reader(of: node, seconds: options.timeout ?? .infinity)
       let history = names.isEmpty ? damage(of: node).history(resuming: nil) : nil
       let readings: [IndexReading] = IndexTest(reader, after: history).run(collections: names)
       guard !host.isInterrupted else { throw RepairError.interrupted }

@@ -46,6 +46,7 @@ extension ClusterRepair {
     let (start, timeout) = (host.now, options.timeout ?? .infinity)
     var progress = WaitProgress(count: 0, at: start)
     var nextMessage: Double = start + 10
+    var testStart: Double = start
     while let found = try pending() {
       guard !host.isInterrupted else { throw RepairError.interrupted }
       progress.note(found.count, at: host.now)
@@ -60,7 +61,10 @@ extension ClusterRepair {
         host.log("waiting: \(found.phrase.prefix { $0 != ";" })\(rest)")
         nextMessage = host.now + 20
       }
-      host.pause(min(2, timeout / 4))
+      // A comparison of many objects must leave the nodes time for the work that it waits for.
+      let rest: Double = found.count > 0 ? min(host.now - testStart, 60) : 0
+      host.pause(min(max(2, rest), timeout / 4))
+      testStart = host.now
       forgetRoutes()
     }
     return nil

@@ -140,7 +140,7 @@ extension CollectionCopy {
       }
       report.tally.deleted += reader.deleted
       if comparison.tally.compared == 0 { try expectShard(of: partition) }
-      try count(partition, on: nodes)
+      try countExactly(after: reader, on: nodes)
     }
     report.gaps.removeAll(where: replicaFindings.contains)
     report.remarks.removeAll(where: replicaFindings.contains)
@@ -177,20 +177,28 @@ extension CollectionCopy {
   /// Counts both sides for a plan; tenants are not activated for that.
   func countForPlan(on nodes: [CopyServer]) throws(CopyError) {
     report.targets = nodes.map { CopyReport.Count(server: $0.base) }
-    guard settings.schema.hasTenants else {
-      return try count(partition, on: report.isNew ? [] : nodes)
-    }
-    for index in report.sources.indices { report.sources[index].add(nil) }
-  }
-
-  private func count(_ partition: CopyPartition, on nodes: [CopyServer]) throws(CopyError) {
-    let holders = sources(of: partition)
-    for (index, side) in sources.enumerated() where holders.contains(where: { $0 === side }) {
-      let count = try OwnCount.fetch(side.server, partition)
+    let hasTenants: Bool = settings.schema.hasTenants
+    for (index, side) in sources.enumerated() {
+      let count: Int? = hasTenants ? nil : try OwnCount.fetch(side.server, partition)
       report.sources[index].add(count)
     }
+    for (index, node) in nodes.enumerated() where !hasTenants && !report.isNew {
+      let count: Int? = try OwnCount.fetch(node, partition)
+      report.targets[index].add(count)
+    }
+  }
+
+  /// Counts both sides by their ids, when a reader has reached its end.
+  private func countExactly(after reader: PartitionReader, on nodes: [CopyServer]) throws(CopyError) {
+    for (index, side) in sources.enumerated() {
+      guard let listed = reader.listed(by: side.server) else { continue }
+      let held: Int = try OwnCount.held(side.server, reader.partition, listed: listed)
+      report.sources[index].add(held)
+      report.sources[index].unlisted += held - listed
+    }
     for (index, node) in nodes.enumerated() {
-      let count = try OwnCount.fetch(node, partition)
+      var count: Int? = OwnCount.listed(node, reader.partition)
+      if count == nil, try OwnCount.fetch(node, reader.partition) == 0 { count = 0 }
       report.targets[index].add(count)
     }
   }

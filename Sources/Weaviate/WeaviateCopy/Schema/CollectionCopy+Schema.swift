@@ -47,7 +47,7 @@ extension CollectionCopy {
           }
         }
       }
-      if isOnTarget, try OwnCount.fetch(target.server, partition) != shared { hasOwnObjects = true }
+      if isOnTarget, OwnCount.listed(target.server, partition) != shared { hasOwnObjects = true }
     }
     guard hasOwnObjects else { return lacking }
     throw CopyError(

@@ -194,7 +194,7 @@ struct ClusterNames {
   private var collections: [String: [String]?] {
     let every = reading.placement.collections
     let all = every.filter { !$0.hasTenants }
-    let unequal = all.filter { $0.factor > 1 && $0.countsDiffer }
+    let unequal = all.filter { $0.factor > 1 && $0.objectsDiffer }
     return [
       // The collections without replicas, which no peer can restore on an emptied node.
       "single": every.isEmpty

@@ -54,7 +54,7 @@ struct ClusterReading {
     guard names.count > 1 else { return [] }
     let isUneven = placement.collections.contains { collection in
       (!collection.schemaOn.isEmpty && collection.schemaOn.count < names.count)
-        || (collection.factor > 1 && collection.countsDiffer)
+        || (collection.factor > 1 && collection.objectsDiffer)
         || (collection.factor > 1 && !collection.hasTenants
           && collection.shards.contains { $0.nodes.count < min(collection.factor, names.count) })
     }
@@ -64,7 +64,7 @@ struct ClusterReading {
     }
     .map { $0.node ?? $0.service }
     let all = placement.collections
-    let rows = (all.filter(\.countsDiffer) + all.filter { !$0.countsDiffer }).prefix(20).map {
+    let rows = (all.filter(\.objectsDiffer) + all.filter { !$0.objectsDiffer }).prefix(20).map {
       collection in
       [
         collection.name, String(collection.factor),
@@ -79,11 +79,16 @@ struct ClusterReading {
     if placement.collections.count > rows.count {
       text += " \(placement.collections.count - rows.count) more collections are not shown."
     }
+    for collection in all.filter(\.objectsDiffer).prefix(3) {
+      guard let phrase = collection.comparison?.phrase else { continue }
+      text += "\(text.isEmpty ? "" : " ")In \(collection.name), \(phrase)."
+    }
+    let heading: String = all.allSatisfy(\.areCountsExact) ? "objects" : "objects, at most"
     return [
       Effect(
         text: text,
         table: Effect.Table(
-          columns: ["collection", "factor", "schema on", "shards on", "objects"], rows: rows))
+          columns: ["collection", "factor", "schema on", "shards on", heading], rows: rows))
     ]
   }
 

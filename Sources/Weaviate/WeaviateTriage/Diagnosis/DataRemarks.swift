@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import StackModel
@@ -30,6 +31,32 @@ struct DataRemarks {
       return []
     }
     return ["`\(command("verify"))` tests everything."]
+  }
+
+  /// What the comparison of replicas leaves open.
+  func aboutReplicas(in placement: Placement) -> [String] {
+    let alike: [Placement.Collection] = placement.collections.filter { !$0.objectsDiffer }
+    let undecided: [String] = alike.filter(\.isUndecided).map(\.name)
+    if !undecided.isEmpty {
+      return [
+        "The counts of \(undecided.listed(max: 3)) differ, as they do after updates, and not all ids "
+          + "were compared. The next report goes on; `\(command("verify"))` compares all."
+      ]
+    }
+    if let stale = alike.first(where: { $0.comparison?.outdatedCopies ?? 0 > 0 }) {
+      return [
+        "The replicas of \(stale.name) have the same objects, but \(stale.comparison?.phrase ?? ""); "
+          + "`\(command("verify"))` says whether that lasts."
+      ]
+    }
+    let changing = alike.first { $0.comparison == nil && Set($0.counts.values).count > 1 }
+    return changing.map { ["The counts of \($0.name) differ slightly, as they do during writes."] }
+      ?? []
+  }
+
+  var aboutEmptyCollections: [String] {
+    let names = base.findings.all(ReadCheck.unlistedID).flatMap { $0.values["collection"] ?? [] }
+    return names.distinct().prefix(3).map { ReadCheck.remark(on: $0) + "." }
   }
 
   /// How to prevent the next gap; risks are not shown beside a fault.

@@ -56,17 +56,24 @@ struct LastingDamage {
   /// The gaps of this test, and those of earlier ones on which it could not decide.
   private func gaps(of service: String) -> [(missing: Int, sentence: String)] {
     let current: [IndexReading] = cluster.view(ofService: service)?.indexes?.filter(\.isGap) ?? []
-    return (current + (damage(of: service)?.gaps ?? [])).distinct(by: \.name).map { gap in
+    return (current + earlierGaps(of: service)).distinct(by: \.name).map { gap in
       let age: String = current.contains(gap) ? "" : " (by an earlier test; none has passed since)"
       return (gap.missing, gap.sentence + age)
     }
+  }
+
+  /// Older releases kept a healed gap for as long as a count was too high.
+  private func earlierGaps(of service: String) -> [IndexReading] {
+    let readings: [IndexReading] = cluster.view(ofService: service)?.indexes ?? []
+    let healed: [String] = readings.filter { $0.result == .unknown(.miscounted) }.map(\.name)
+    return (damage(of: service)?.gaps ?? []).filter { !healed.contains($0.name) }
   }
 
   private func earlierGap(of service: String) -> Finding? {
     let id = "weaviate/api/index-gap"
     let gaps: [String] = self.gaps(of: service).prefix(20).map(\.sentence)
     guard let first = gaps.first, seen(id, service) == nil,
-      damage(of: service)?.gaps.isEmpty == false
+      !earlierGaps(of: service).isEmpty
     else { return nil }
     var result = finding(id, .error, "Vector \(first)", service)
     result.values = ["gap": gaps]
@@ -94,6 +101,8 @@ struct LastingDamage {
     let known: KnownDamage? = damage(of: service)
     let isLogCut: Bool = seen("weaviate/storage/vector-log-cut", service) != nil
     return (cluster.view(ofService: service)?.indexes ?? []).filter { reading in
+      // Search has found all that the filter lists, and a damaged filter has a cause of its own.
+      if [.miscounted, .unfiltered].contains(reading.result.reason) { return false }
       if isLogCut, reading.result == .unknown(.olderRelease) { return true }
       // Without a record, only a sign of a kill has brought the test about.
       return known?.isLeftOpen(by: reading) ?? (reading.result.reason != nil)
@@ -170,7 +179,7 @@ struct LastingDamage {
   /// Says that no gap is left on which `rebuild-index` would try anything.
   private var beyondRepair: Finding? {
     let gaps: [IndexReading] = cluster.views.flatMap { view in
-      (view.indexes ?? []).filter(\.isGap) + (damage(of: view.service)?.gaps ?? [])
+      (view.indexes ?? []).filter(\.isGap) + earlierGaps(of: view.service)
     }
     let schema: [CollectionSchema] = cluster.views.flatMap { $0.localSchema ?? $0.schema ?? [] }
     guard !gaps.isEmpty, gaps.allSatisfy({ journal.isBeyondRepair($0, in: schema) }) else {

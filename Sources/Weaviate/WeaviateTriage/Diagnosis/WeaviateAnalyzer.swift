@@ -146,7 +146,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     lastingRefusals = ClusterErrors.lastingRefusals(findings, reading.cluster)
     starts = NodeStarts(findings)
     answer = ClusterAnswer(findings, reading.cluster, gaps: lasting.gapSentences)
-    return ClusterErrors.correctingDowngrades(findings, evidence.engine)
+    findings = ClusterErrors.correctingDowngrades(findings, evidence.engine)
+    return ReadCheck.confirmingLosses(in: findings)
   }
 
   /// The clients of a split cluster; what they write makes the split worse.
@@ -244,13 +245,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     if diagnosis.verdict != .faulty, !silent.isEmpty {
       remarks.caveats.append("Some requests to \(silent.listed(max: 3)) got no answer.")
     }
-    let changing = reading.placement.collections.first {
-      !$0.countsDiffer && Set($0.counts.values).count > 1
-    }
-    if let changing {
-      remarks.caveats.append(
-        "The counts of \(changing.name) differ slightly, as they do during writes.")
-    }
+    remarks.caveats += data.aboutReplicas(in: reading.placement) + data.aboutEmptyCollections
     if let denied = DeniedAPIAccess(reading.cluster) { remarks.caveats.append(denied.caveat) }
     return remarks
   }

@@ -106,7 +106,8 @@ package struct CopyPage {
   /// What each node holds itself.
   private func counts(_ collection: CopyReport.Collection) -> String {
     (collection.sources + collection.targets).map { count in
-      "\(count.server) \(count.isComplete ? "holds \(count.total)" : "cannot be counted")"
+      let bound: String = report.isPlan && count.total > 0 ? "up to " : ""
+      return "\(count.server) \(count.isComplete ? "holds \(bound)\(count.total)" : "cannot be counted")"
     }.joined(separator: ", ")
   }
 
@@ -133,10 +134,10 @@ package struct CopyPage {
       details.append("\(tally.droppedVectors) objects lack a vector whose index was dropped")
     }
     details += collection.unlisted.map {
-      "\($0.server) counts \($0.total) objects, but only \(tally.compared) were listed"
+      "\($0.server) holds \($0.total) objects, but only \($0.total - $0.unlisted) were listed"
     }
     details += collection.lagging.map {
-      "\($0.server) counts \(tally.compared - tally.absent - $0.total) objects fewer than the "
+      "\($0.server) holds \(tally.compared - tally.absent - $0.total) objects fewer than the "
         + "comparison found on the target"
     }
     return details + (isRecovery ? [] : collection.remarks)

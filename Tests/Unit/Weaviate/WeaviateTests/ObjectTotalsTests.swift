@@ -51,7 +51,7 @@ import Testing
   private static let failed = #"{"data":{"Get":{"Article":null}},"errors":[{"message":"busy"}]}"#
 
   @Test(arguments: [
-    ([noObject, noObject, noObject], "objects-lost"),
+    ([noObject, noObject, noObject], "objects-unlisted"),
     ([noObject, oneObject, oneObject], "replica-unreadable"),
     ([noObject, noObject, failed], "replica-unreadable"),
     ([oneObject, oneObject, oneObject], "replicas-alike"),
@@ -60,7 +60,7 @@ import Testing
   func objectsAreLostOnlyIfNoNodeCanReadOne(bodies: [String], expected: String) {
     var cluster = Self.cluster("1.39.0", plain: [30, 30, 30], own: [30, 30, 30])
     cluster.extra += zip(1..., bodies).map { ("weaviate-\($0)", .firstObject("Article"), $1) }
-    let ids = cluster.ids.intersection(["objects-lost", "replica-unreadable", "replicas-alike"])
+    let ids = cluster.ids.intersection(["objects-unlisted", "replica-unreadable", "replicas-alike"])
     #expect(ids == [expected])
   }
 

@@ -190,6 +190,17 @@ struct CopyFaultTests {
     #expect(cluster.run().isComplete && cluster.target.count("Notes") == 2)
   }
 
+  @Test(arguments: [true, false])
+  func `An id that only the filter lists is missed unless it was deleted`(isStored: Bool) throws {
+    let cluster = try CopyCluster()
+    cluster.fill("Notes", 1)
+    cluster.source.intercept { request in
+      if request.path == "/v1/objects" { return .init(200, text: #"{"objects":[]}"#) }
+      return request.path.hasPrefix("/v1/objects/") && !isStored ? .init(404) : nil
+    }
+    #expect(cluster.run().isComplete == !isStored)
+  }
+
   @Test func `A list that stands still ends`() throws {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 2)

@@ -7,7 +7,7 @@ import Testing
 @Suite struct DecidingStepTests {
   enum Obstacle: CaseIterable {
     case multiVector, noCutoff, futureFeature, futureType, hfresh, noAnswer
-    case graphQLOff, inactiveTenant, miscount
+    case graphQLOff, inactiveTenant
 
     var settings: String {
       switch self {
@@ -17,13 +17,13 @@ import Testing
       case .futureType: #""vectorIndexType":"tree""#
       case .hfresh: #""vectorIndexType":"hfresh""#
       case .inactiveTenant: #""multiTenancyConfig":{"enabled":true}"#
-      case .noAnswer, .graphQLOff, .miscount: #""vectorizer":"none""#
+      case .noAnswer, .graphQLOff: #""vectorizer":"none""#
       }
     }
 
     var node: SimulatedCluster {
       let replica = SimulatedCluster.Replica(
-        withoutVector: self == .noAnswer ? 1 : 0, filteredSurplus: self == .miscount ? 2 : 0,
+        withoutVector: self == .noAnswer ? 1 : 0,
         hasGraphQL: self != .graphQLOff)
       let bodies: [String: String] = [
         "/v1/objects/Article/10000?include=vector": "null?",
@@ -35,7 +35,7 @@ import Testing
     /// The words of the step that the user has to take; nil if a command is enough.
     var manualStep: String? {
       switch self {
-      case .futureType, .hfresh, .miscount: "Import the objects"
+      case .futureType, .hfresh: "Import the objects"
       case .graphQLOff: "without DISABLE_GRAPHQL"
       case .inactiveTenant: "Activate"
       case .multiVector, .noCutoff, .futureFeature, .noAnswer: nil
@@ -77,7 +77,7 @@ import Testing
   @Test(arguments: TestResult.Reason.allCases, [true, false])
   func aFullTestDoesNotAdviseItself(reason: TestResult.Reason, hasRebuild: Bool) {
     // A full test loads every shard, is of this release, and reads no file.
-    let neverOfAFullTest: Bool = [.notLoaded, .olderRelease, .unreadable].contains(reason)
+    let neverOfAFullTest: Bool = [.notLoaded, .olderRelease, .incomplete, .miscounted, .unreadable].contains(reason)
     let reading = IndexReading(collection: "A", result: .unknown(reason), hasRebuild: hasRebuild)
     #expect((DecidingStep(reading, isFullTest: true) == .verify) == neverOfAFullTest)
   }

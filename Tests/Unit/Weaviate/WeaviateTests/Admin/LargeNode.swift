@@ -2,20 +2,21 @@
 import JSON
 import Synchronization
 
-/// A busy node with 2^20 objects, which answers, takes its time and logs as real servers did.
+/// A busy node with 4,096 objects, which counts, takes its time and logs like one with a million.
 ///
-/// An id is a common start, five hexadecimal digits and a filler. Its clock is simulated.
+/// An id is a common start, three hexadecimal digits and a filler. Its clock is simulated.
 final class LargeNode: NodeTransport {
   struct Setup {
     var start: String = ""
     var version: String = "1.39.0"
-    /// Objects are named by their five digits.
+    /// Objects are named by their three digits.
     var unindexed: [Int] = []
     var withoutVector: [Int] = []
     var hasCapitals: Bool = false
-    var maxResults: Int = 10_000
+    var maxResults: Int = 200
     /// Whether a client adds an object to some slices just before they are searched.
     var hasWriter: Bool = false
+    var isFast: Bool = false
   }
 
   private struct State {
@@ -25,9 +26,10 @@ final class LargeNode: NodeTransport {
     var written: [String] = []
   }
 
-  static let size: Int = 1 << 20
+  static let size: Int = 1 << 12
+  private static let scale: Int = 256
   /// A filter took ten seconds for 250,000 ids.
-  private static let secondsForID: Double = 10.0 / 250_000
+  private static let secondsForID: Double = Double(scale) * 10.0 / 250_000
   private static let filler = "11111111-1111-1111-1111-111111111111"
 
   private let setup: Setup
@@ -50,7 +52,7 @@ final class LargeNode: NodeTransport {
   func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
     requests.map { request in
       let query: String = request.body ?? ""
-      let matched: Int = query.contains("where") ? numbers(in: query.idPrefix).count : 0
+      let matched: Int = query.contains("where") && !setup.isFast ? numbers(in: query.idPrefix).count : 0
       let seconds: Double = 0.001 + Double(matched) * Self.secondsForID
       state.withLock { state in
         state.seconds += seconds
@@ -85,7 +87,8 @@ final class LargeNode: NodeTransport {
   private func answer(toPath path: String) -> String {
     if path.contains("class=") { return listing(path) }
     if path.contains("/objects/") {
-      return setup.withoutVector.contains { path.contains(id($0)) } ? "{}" : #"{"vector":[1]}"#
+      let hasVector: Bool = !setup.withoutVector.contains { path.contains(id($0)) }
+      return #"{"id":"\#(path.text(after: "/A/").prefix(36))","vector":[\#(hasVector ? "1" : "")]}"#
     }
     // Each endpoint reads its own member of this.
     return """
@@ -97,7 +100,7 @@ final class LargeNode: NodeTransport {
 
   private func listing(_ path: String) -> String {
     let after = String(path.text(after: "after=").prefix { $0 != "&" })
-    let digits = after.dropFirst(setup.start.count).prefix(5)
+    let digits = after.dropFirst(setup.start.count).prefix(3)
     let outside: Int = after < setup.start ? 0 : Self.size
     let first: Int = after.hasPrefix(setup.start) ? Int(digits, radix: 16) ?? 0 : outside
     let limit: Int = Int(path.text(after: "limit=").prefix(while: \.isNumber)) ?? 0
@@ -113,31 +116,24 @@ final class LargeNode: NodeTransport {
   private func answer(toQuery query: String) -> String {
     // A client has deleted the object by now.
     if query.contains("nearObject") { return refusal("nearObject params: vector not found") }
-    if Int(query.text(after: "limit:").prefix(while: \.isNumber)) ?? 0 > setup.maxResults {
+    let limit: Int = Int(query.text(after: "limit:").prefix(while: \.isNumber)) ?? 0
+    if limit > setup.maxResults {
       return refusal("invalid pagination params: query maximum results exceeded")
     }
     let slice: String = query.idPrefix
     let isSearch: Bool = query.contains("nearVector")
     let old: Range<Int> = numbers(in: slice)
-    if setup.hasWriter, isSearch, old.count > 256, slice.hasSuffix("c7") {
+    if setup.hasWriter, isSearch, slice.hasSuffix("c7") {
       state.withLock { $0.written.append(slice + "000a") }
     }
     let new: [String] = state.withLock { $0.written.filter { $0.hasPrefix(slice) } }
     let absent: [Int] = isSearch ? (setup.unindexed + setup.withoutVector).filter(old.contains) : []
     if query.contains("Get") {
-      let ids: [String] = old.prefix(100).filter { !absent.contains($0) }.map(id) + new
+      let ids: [String] = old.filter { !absent.contains($0) }.prefix(limit).map(id) + new
       let rows: String = ids.map { #"{"_additional":{"id":"\#($0)"}}"# }.joined(separator: ",")
       return #"{"data":{"Get":{"A":[\#(rows)]}}}"#
     }
-    // Above the cutoff, a search overlooks some objects of a whole index.
-    let overlooked: Int = isSearch && old.count >= 40_000 ? 20 : 0
-    let count: Int = old.count + new.count - absent.count - overlooked
+    let count: Int = old.count * Self.scale
     return #"{"data":{"Aggregate":{"A":[{"meta":{"count":\#(count)}}]}}}"#
-  }
-}
-
-extension String {
-  fileprivate func text(after word: String) -> Substring {
-    firstRange(of: word).map { self[$0.upperBound...] } ?? ""
   }
 }

@@ -27,7 +27,7 @@ import Testing
 
   /// The node that was set aside, with the objects that its pages show.
   private static func source(_ exchanges: [JSONValue], version: String) throws -> ObjectNode {
-    let node = try ObjectNode(version: version, time: 1_000)
+    let node = try ObjectNode(version: version, time: 1_000, overcounts: false)
     let schema = exchanges.first?["answer"]?.string ?? ""
     let response = try JSONSerialization.jsonObject(with: Data(schema.utf8)) as? [String: Any]
     for fields in response?["classes"] as? [[String: Any]] ?? [] {
@@ -88,7 +88,7 @@ import Testing
     let exchanges = transcript["exchanges"]?.elements ?? []
     let version = transcript["version"]?.string ?? ""
     let source = try Self.source(exchanges, version: version)
-    let target = try ObjectNode(version: version)
+    let target = try ObjectNode(version: version, overcounts: false)
     let transport = WebTransport(environment: [:])
     for (index, exchange) in exchanges.enumerated() {
       let fields = (exchange["request"]?.string ?? "").split(separator: " ").map(String.init)

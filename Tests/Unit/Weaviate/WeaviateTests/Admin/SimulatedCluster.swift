@@ -10,9 +10,10 @@ final class SimulatedCluster: RepairHost, NodeTransport {
     var version: Int = 1
     var withoutVector: Int = 0
     var unindexed: Int = 0
-    /// What a plain count and a filtered count have too many.
-    var surplus: Int = 0
-    var filteredSurplus: Int = 0
+    /// The last objects, which neither a filter nor a filtered search lists.
+    var unfiltered: Int = 0
+    /// The dead entries in its counts; by default each node has another number of them.
+    var surplus: Int?
     var hasGraphQL: Bool = true
     /// The shards that have object files.
     var files: [String] = ["article/a", "article/b", "article/c"]
@@ -37,7 +38,12 @@ final class SimulatedCluster: RepairHost, NodeTransport {
       for index in nodes.indices { nodes[index].schema = ["Article": replicas.count] }
     }
     saved = (cluster ?? whole).responses
-    (self.replicas, self.settings, self.bodies) = (replicas, settings, bodies)
+    (self.settings, self.bodies) = (settings, bodies)
+    self.replicas = replicas.enumerated().map { number, replica in
+      var overcounting: Replica = replica
+      overcounting.surplus = replica.surplus ?? 2 + 3 * number
+      return overcounting
+    }
   }
 
   /// The findings of a report after an unclean end.
@@ -47,6 +53,7 @@ final class SimulatedCluster: RepairHost, NodeTransport {
     }
     var query = NodeQuery(endpoints, transport: self)
     (query.indexTestServices, query.timeout) = (Set(endpoints.map(\.service)), 600)
+    query.comparesEqualCounts = true
     let expected = endpoints.map { ExpectedNode(service: $0.service, node: $0.node) }
     return ClusterFindings.all(
       of: ClusterView(expected: expected, responses: query.run().responses))
@@ -106,19 +113,20 @@ final class SimulatedCluster: RepairHost, NodeTransport {
       return (0..<own.objects).first { path.contains(id($0)) }.map(object)
     }
     if path.hasPrefix("/v1/objects") {
-      let objects: [String] = (0..<(path.contains("after=1") ? 0 : own.objects)).map(object)
+      let after: Substring = path.text(after: "after=").prefix(while: \.isNumber)
+      let objects: [String] = (0..<own.objects).filter { id($0) > after }.map(object)
       return #"{"objects":[\#(objects.joined(separator: ","))]}"#
     }
     guard let query = request.body else { return nil }
     let isSearch: Bool = query.contains("near")
     let slice: String = query.idPrefix
     let ids: [String] = ((isSearch ? own.withoutVector + own.unindexed : 0)..<own.objects).map(id)
-      .filter { $0.hasPrefix(slice) }
+      .dropLast(query.contains("where") ? own.unfiltered : 0).filter { $0.hasPrefix(slice) }
     if query.contains("Get") {
       let rows: [String] = ids.map { #"{"_additional":{"id":"\#($0)"}}"# }
       return #"{"data":{"Get":{"Article":[\#(rows.joined(separator: ","))]}}}"#
     }
-    let surplus: Int = query.contains("where") ? own.filteredSurplus : own.surplus
+    let surplus: Int = own.surplus ?? 0
     let count: Int = ids.count + (isSearch || !id(0).hasPrefix(slice) ? 0 : surplus)
     return #"{"data":{"Aggregate":{"Article":[{"meta":{"count":\#(count)}}]}}}"#
   }
@@ -179,6 +187,10 @@ final class SimulatedCluster: RepairHost, NodeTransport {
 }
 
 extension String {
+  func text(after word: String) -> Substring {
+    firstRange(of: word).map { self[$0.upperBound...] } ?? ""
+  }
+
   /// What stands before the star in the filter of a GraphQL request.
   var idPrefix: String {
     guard let star = firstIndex(of: "*"), let quote = self[..<star].lastIndex(of: "\"") else {

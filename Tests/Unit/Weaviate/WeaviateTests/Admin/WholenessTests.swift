@@ -27,8 +27,8 @@ private typealias Replica = SimulatedCluster.Replica
       case 4: cluster.nodes[node].shardStatus = "READONLY"
       case 5: replicas[node].objects = 5
       case 6: replicas[node].unindexed = 1 + random(2)
-      case 7: replicas[1].surplus = 4
-      case 8: replicas[node].filteredSurplus = 1 + random(9)
+      case 7: replicas[1].objects = 7
+      case 8: replicas[node].unfiltered = 1 + random(2)
       default: break
       }
     }
@@ -38,23 +38,39 @@ private typealias Replica = SimulatedCluster.Replica
     #expect(((try? nodes.verify())?.isWhole == true) == isWell)
   }
 
-  @Test func unequalCountsOfIdleReplicasAreAFault() throws {
-    let nodes = SimulatedCluster([8, 10, 0].map { Replica(surplus: $0) })
-    let wrong = nodes.report.filter { $0.id == "weaviate/api/count-wrong" }.map(\.subject?.name)
-    #expect(try !nodes.verify().isWhole && wrong == ["weaviate-1", "weaviate-2"])
+  @Test func unequalCountsOfEqualReplicasAreNoFault() throws {
+    let nodes = SimulatedCluster([Replica(), Replica(), Replica()])
+    #expect(try nodes.verify().isWhole && nodes.report.allSatisfy { $0.severity < .warning })
   }
 
-  @Test(arguments: [3, -1]) func theReplicaWhoseFilterMiscountsIsRefilled(surplus: Int) throws {
-    let nodes = SimulatedCluster([0, 0, surplus].map { Replica(filteredSurplus: $0) })
+  @Test(arguments: [3, 9]) func aSurplusHidesNoMissingObject(surplus: Int) {
+    let nodes = SimulatedCluster([
+      Replica(surplus: 2), Replica(objects: 7, surplus: surplus), Replica(surplus: 2),
+    ])
+    let found: Finding? = nodes.report.first { $0.id == "weaviate/api/counts-differ" }
+    #expect(found?.values["counts"] == ["weaviate-2 lacks 1 object"])
+  }
+
+  @Test func theReplicaWhoseFilterMissesAnObjectIsRefilled() throws {
+    let nodes = SimulatedCluster([0, 1, 0].map { Replica(unfiltered: $0) })
     let next: String = try nodes.verify().next ?? ""
-    #expect(next.contains("repair-shards --yes --collection Article weaviate-3"))
+    #expect(next.contains("repair-shards --yes --collection Article weaviate-2"))
   }
 
-  @Test(arguments: [(-1, true), (2, false)])
-  func withoutAReplicaOnlyTooLowACountIsAFault(surplus: Int, isFault: Bool) throws {
-    let nodes = SimulatedCluster([Replica(filteredSurplus: surplus)])
-    #expect(nodes.report.contains { $0.id == "weaviate/api/filter-incomplete" } == isFault)
-    #expect(try nodes.verify().isWhole != isFault)
+  @Test(
+    arguments: [0, 1],
+    [#""vectorizer":"none""#, #""vectorIndexType":"hfresh""#, #""vectorIndexConfig":{"skip":true}"#])
+  func aFilterIsTestedBesideAnyVectorIndex(missed: Int, settings: String) throws {
+    let nodes = SimulatedCluster([Replica(unfiltered: missed)], settings: settings)
+    #expect(nodes.report.contains { $0.id == "weaviate/api/filter-incomplete" } == (missed > 0))
+    #expect(try nodes.verify().isWhole == (missed == 0))
+  }
+
+  @Test(arguments: [nil, "weaviate:2"])
+  func aCountWithoutObjectsIsALossOnlyAfterADowngrade(newerImage: String?) {
+    let nodes = SimulatedCluster([Replica(objects: 0)])
+    _ = nodes.damage(of: "weaviate-1", in: nil) { $0.newerImage = newerImage }
+    #expect(((try? nodes.verify())?.isWhole == true) == (newerImage == nil))
   }
 
   @Test func whatOnlyVerifyReadsHasItsOwnWayOn() {
@@ -208,9 +224,9 @@ private typealias Replica = SimulatedCluster.Replica
     #expect(ids == [missing == 8 ? "weaviate/api/index-gap" : "weaviate/api/index-unproven"])
   }
 
-  @Test func anIndexThatIsSwitchedOffIsNotTested() {
+  @Test func anIndexThatIsSwitchedOffHasNoGap() {
     let settings = #""vectorIndexConfig":{"skip":true}"#
-    #expect(readings(SimulatedCluster([Replica(unindexed: 8)], settings: settings)) == [])
+    #expect(readings(SimulatedCluster([Replica(unindexed: 8)], settings: settings)).map(\.result) == [.passed])
   }
 
   @Test(arguments: [

@@ -1,0 +1,78 @@
+import Weaviate
+import WeaviateCopy
+
+/// Comparing replicas by ids and versions; no decision of a repair rests on a count.
+extension ClusterRepair {
+  func reader(of node: RepairNode, seconds: Double = .infinity) throws -> NodeReader {
+    var reader = try NodeReader(
+      base: base(of: node), bearer: acceptedKey(of: node), transport: transport, seconds: seconds)
+    reader.isInterrupted = { [host] in host.isInterrupted }
+    reader.maxResults = maxResults
+    return reader
+  }
+
+  /// Compares all objects, and visits those that differ; one that a client changes does not count.
+  @discardableResult
+  func compare(
+    _ partition: CopyPartition, on compared: [RepairNode],
+    visit: (ReplicaDifference) throws -> Void = { _ in }
+  ) throws -> ReplicaComparison {
+    let listings: [ObjectListing] = try compared.map { node in
+      ObjectListing(try reader(of: node), collection: partition.collection, tenant: partition.tenant)
+    }
+    var walk = ReplicaWalk(services: compared.services, listings: listings)
+    do {
+      while !walk.comparison.hasReachedEnd { try walk.advance().forEach(visit) }
+    } catch let reason as TestResult.Reason {
+      guard !host.isInterrupted else { throw RepairError.interrupted }
+      let failed: Int? = listings.firstIndex { $0.failure != nil }
+      let service: String = failed.map { compared[$0].service } ?? "a node"
+      let message: String = failed.flatMap { listings[$0].failure } ?? reason.rawValue
+      throw RepairError.unexpected("\(service) cannot list \(partition.displayName): \(message)")
+    }
+    return walk.comparison
+  }
+
+  /// What each node lacks or holds in an older version; nil if the replicas agree.
+  func replicaProblem(of partition: CopyPartition) throws -> Pending? {
+    let comparison: ReplicaComparison = try compare(partition, on: nodes)
+    let count: Int = comparison.missingCopies + comparison.outdatedCopies
+    guard count > 0 else { return nil }
+    return Pending(
+      "the replicas of \(partition.displayName) differ (\(comparison.phrase))", count: count)
+  }
+
+  /// Compares the replicas that would fill another; nil unless all are open, and one has objects.
+  func compareSources(of collection: CollectionSchema, on others: [RepairNode]) throws
+    -> ReplicaComparison?
+  {
+    let partition = CopyPartition(collection: collection.name)
+    guard collection.canBeRefilled, try others.allSatisfy({ try isOpen(partition, on: $0) }) else {
+      return nil
+    }
+    let comparison: ReplicaComparison = try compare(partition, on: others)
+    return comparison.replicas.contains { $0.listed > 0 } ? comparison : nil
+  }
+
+  /// Whether the other nodes agree, and have every object that this one can still list.
+  func othersHold(_ collection: CollectionSchema, of node: RepairNode) throws -> Bool {
+    let others: [RepairNode] = nodes.filter { $0 != node }
+    let partition = CopyPartition(collection: collection.name)
+    do {
+      guard try compareSources(of: collection, on: others)?.idsDiffer == false else { return false }
+      guard try isOpen(partition, on: node) else { return true }
+      var isAhead = false
+      try compare(partition, on: [node] + others) { difference in
+        if !difference.versions.dropFirst().contains(difference.newest) { isAhead = true }
+      }
+      return !isAhead
+    } catch RepairError.failed {
+      return false
+    }
+  }
+
+  /// Whether a node can open all shards of a partition, which a count needs.
+  func isOpen(_ partition: CopyPartition, on node: RepairNode) throws -> Bool {
+    try upperBound(of: partition, on: node) != nil
+  }
+}
