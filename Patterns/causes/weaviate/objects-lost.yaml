@@ -25,12 +25,16 @@ risk-when:
   - finding: weaviate/shards-emptied
     explanation: '{weaviate/shards-emptied:loss}'
 remedy:
-  title: Restore the objects from a backup, or import them again
+  title: Restore the objects from old data or a backup, or import them again
   danger:
     - text: >-
         Keep every backup and every earlier copy of the volumes: no replica has these objects.
         Do not let a new backup replace an old one.
   steps:
+    - do: Look for them in before-repair first; this opens it, and prints the command that copies them back
+      when: [weaviate/old-data-kept]
+      command: '{cluster:serve-old} --yes {weaviate.with-old-data.services}'
+      otherwise: []
     - do: Compare the objects with their source; if none is missing, pass --ignore weaviate/objects-lost
       unless: [weaviate/api/objects-lost]
     - do: Stop the clients that write

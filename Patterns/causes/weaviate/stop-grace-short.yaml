@@ -8,6 +8,7 @@ evidence: []
 risk-when:
   - finding: compose/weaviate/stop-grace-short
     explanation: >-
-      Without a longer stop_grace_period, a stop can kill a node and leave a gap in its vector index.
-      The command prints the diff; logtriage cluster up --yes then recreates the nodes without a kill.
+      A stop can kill a node and leave a gap in its vector index, so apply the diff for
+      stop_grace_period that this command prints, and then run `{weaviate.up}`, not docker compose up.
+      The old containers would still get only ten seconds from Compose.
 source: live servers, 1.39.0

@@ -113,7 +113,9 @@ rules:
     severity: warning
     match:
       - 'eaviate{}unauthorized: invalid api key'
+      - 'status code: 401, error: {}code{}message{}unauthorized: invalid api key'
       - 'eaviate{}invalid api key, please provide a valid api key'
+      - 'status code: 401, error: {}code{}message{}invalid api key, please provide a valid api key'
       - '/v1/{}unauthorized: invalid api key'
       - 'extract auth: unauthorized: invalid api key'
       - 'code{}401{}unauthorized: invalid api key'

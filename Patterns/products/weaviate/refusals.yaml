@@ -21,12 +21,16 @@ rules:
     severity: warning
     match:
       - 'eaviate{}is not a valid class name'
+      - 'status code: {:int}, error: {}:[{}message{}is not a valid class name'
       - '/v1/{}is not a valid class name'
       - 'with response body{}is not a valid class name'
       - 'eaviate{}is not a valid property name'
+      - 'status code: {:int}, error: {}:[{}message{}is not a valid property name'
       - '/v1/{}is not a valid property name'
       - 'with response body{}is not a valid property name'
+      - 'is not a valid property name. Property names in Weaviate'
       - 'eaviate{}is a reserved property name'
+      - 'status code: {:int}, error: {}:[{}message{}is a reserved property name'
       - '/v1/{}is a reserved property name'
       - 'with response body{}is a reserved property name'
     in: text
@@ -34,6 +38,8 @@ rules:
     source: weaviate/weaviate entities/schema/validation.go @v1.39.0
     examples:
       match:
+        - 'ERROR import failed: ''a b'' is not a valid property name. Property names in Weaviate are restricted to valid GraphQL names'
+        - 'ERROR status code: 422, error: {"error":[{"message":"''a b'' is not a valid class name"}]}'
         - 'ERROR Weaviate refused: ''id'' is a reserved property name'
       no-match:
         - 'ERROR the form was refused: ''id'' is a reserved property name'
@@ -107,6 +113,7 @@ rules:
     severity: warning
     match:
       - 'eaviate{}id ''{:uuid}'' already exists'
+      - 'status code: {:int}, error: {}:[{}message{}id ''{:uuid}'' already exists'
       - '/v1/{}id ''{:uuid}'' already exists'
       - 'with response body{}id ''{:uuid}'' already exists'
     in: text
@@ -123,9 +130,11 @@ rules:
     severity: warning
     match:
       - 'eaviate{}id in body must be of type uuid'
+      - 'status code: {:int}, error: {}:[{}message{}id in body must be of type uuid'
       - '/v1/{}id in body must be of type uuid'
       - 'with response body{}id in body must be of type uuid'
       - 'eaviate{}is not a valid uuid'
+      - 'status code: {:int}, error: {}:[{}message{}is not a valid uuid'
       - '/v1/{}is not a valid uuid'
       - 'with response body{}is not a valid uuid'
     in: text
@@ -156,6 +165,7 @@ rules:
     severity: warning
     match:
       - 'eaviate{}no object with id {:uuid} found'
+      - 'status code: {:int}, error: {}:[{}message{}no object with id {:uuid} found'
       - '/v1/{}no object with id {:uuid} found'
       - 'with response body{}no object with id {:uuid} found'
     in: text

@@ -5,6 +5,7 @@ rules:
     severity: warning
     match:
       - 'eaviate{}backup {id:word} already exists at'
+      - 'status code: {:int}, error: {}:[{}message{}backup {id:word} already exists at'
       - '/v1/{}backup {id:word} already exists at'
       - 'with response body{}backup {id:word} already exists at'
     in: text
@@ -35,6 +36,7 @@ rules:
     severity: warning
     match:
       - 'eaviate{}class name {collection:word} already exists'
+      - 'status code: {:int}, error: {}:[{}message{}class name {collection:word} already exists'
       - '/v1/{}class name {collection:word} already exists'
       - 'explorer: {}class name {collection:word} already exists'
       - 'protocol GRPC{}class name {collection:word} already exists'
@@ -478,6 +480,7 @@ rules:
     severity: warning
     match:
       - 'eaviate{}tenant not active'
+      - 'status code: {:int}, error: {}:[{}message{}tenant not active'
       - '/v1/{}tenant not active'
       - 'explorer: {}tenant not active'
       - 'protocol GRPC{}tenant not active'
@@ -519,6 +522,7 @@ rules:
     severity: warning
     match:
       - 'eaviate{}tenant not found'
+      - 'status code: {:int}, error: {}:[{}message{}tenant not found'
       - '/v1/{}tenant not found'
       - 'explorer: {}tenant not found'
       - 'protocol GRPC{}tenant not found'

@@ -36,11 +36,15 @@ struct PlainCharacters: LineRewriter, Sendable, Equatable {
   func take(_ line: ByteText, _ number: Int, to output: RewrittenLines) {
     var from = 0
     var at = 0
+    // Where straight quotes have survived, the program itself wrote the others, as within JSON.
+    let keepsQuotes: Bool = hasTypography && line.contains("\":")
     while at < line.count {
       let byte = line.byte(at)
       var next: Int?
       var mark: UInt8?
-      if hasTypography, byte >= 0xC2, let plain = Self.plain(line, at: at) {
+      if hasTypography, byte >= 0xC2, let plain = Self.plain(line, at: at),
+        !keepsQuotes || plain.byte != UInt8(ascii: "\"")
+      {
         (mark, next) = (plain.byte, at + plain.length)
       } else if hasBareColours, byte == UInt8(ascii: "["), line.byte(at - 1) != 0x1B {
         next = Self.bareColour(line, at: at)

@@ -12,6 +12,8 @@ package struct ProductRemarks {
   package var caveats: [String] = []
   /// By the id of a risk, the command for it.
   package var riskCommands: [String: String] = [:]
+  /// By the command of a risk, one that does the same without harm to the product.
+  package var saferCommands: [String: String] = [:]
 
   package init() {}
 }

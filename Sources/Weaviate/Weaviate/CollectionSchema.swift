@@ -1,3 +1,4 @@
+import Basics
 package import JSON
 
 /// One collection as a node's schema describes it.
@@ -18,6 +19,7 @@ package struct CollectionSchema: Equatable, Sendable {
   var compressedVectors: Int
   /// Those of the compressed vectors that have an HNSW index.
   var compressedGraphs: Int
+  var hasHFreshIndex: Bool
   /// The modules that it is configured to call, sorted by name.
   var modules: [Module]
 
@@ -62,6 +64,7 @@ package struct CollectionSchema: Equatable, Sendable {
     let indexes: [IndexSettings] = IndexSettings.all(in: value)
     compressedVectors = indexes.count(where: \.isCompressed)
     compressedGraphs = indexes.count(where: \.isCompressedGraph)
+    hasHFreshIndex = indexes.contains { $0.type == "hfresh" }
     let configured = [value["moduleConfig"]] + vectorNames.map { vectors[$0]?["vectorizer"] }
     var found: [Module] = []
     for settings in configured {
@@ -74,5 +77,15 @@ package struct CollectionSchema: Equatable, Sendable {
     let textType: [JSONValue] = [.string("text")]
     let texts = properties.filter { property in property["dataType"]?.elements == textType }
     textProperties = texts.compactMap { property in property["name"]?.string }
+  }
+}
+
+extension [CollectionSchema] {
+  /// What the restart of a node can do to these collections; nil if nothing.
+  package var restartWarning: String? {
+    let names: [String] = filter(\.hasHFreshIndex).map(\.name).distinct()
+    guard !names.isEmpty else { return nil }
+    return "A restart can empty the hfresh index of \(names.listed(max: 5)), which has no rebuild: "
+      + "the objects stay, but vector search finds none until they are imported again."
   }
 }

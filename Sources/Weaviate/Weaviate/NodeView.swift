@@ -136,7 +136,7 @@ extension NodeView {
   private mutating func add(_ value: JSONValue, for response: SavedResponse) {
     let listed = value["nodes"]?.elements.compactMap(NodeStatus.init)
     switch response.request {
-    case .ready, .live, .repair, .damage, .oldData:
+    case .ready, .live, .repair, .damage, .oldData, .unreadVolume:
       break
     case .comparison(let collection):
       comparisons[collection] = ReplicaComparison(value)

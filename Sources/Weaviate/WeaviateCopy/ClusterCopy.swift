@@ -19,6 +19,8 @@ package struct ClusterCopy: Sendable {
   package var responseTimeout = 120.0
   /// Orders the versions of sources that are copied in separate runs.
   package var ledger: VersionLedger?
+  /// Stops a resumed copy before its first object if too much has vanished since.
+  package var deletionDoubt: DeletionDoubt?
 
   let transport: any NodeTransport
   /// Sleeps, or returns early after a signal.

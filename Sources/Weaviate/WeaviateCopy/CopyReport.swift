@@ -35,6 +35,15 @@ package struct CopyReport: Equatable, Sendable {
     package var remarks: [String] = []
     /// In a plan, what would become of the objects that both sides have; nil if none was read.
     package var forecast: CopyTally?
+    /// What has vanished since an earlier copy, if single deletes hardly explain it.
+    package var vanished: String?
+    /// The first ids that the comparison found on the target, and took for deleted; none of tenants.
+    package var arrivedIDs: [String] = []
+    package var deletedIDs: [String] = []
+
+    /// Ids are spread over shards by their hash, so these few reach every shard.
+    package static let maxArrivedIDs: Int = 50
+    package static let maxDeletedIDs: Int = 2_000
 
     /// The nodes of the target that hold fewer objects than the comparison found there.
     package var lagging: [Count] {

@@ -96,6 +96,10 @@ struct CopySession {
     try pass { copy throws(CopyError) in try copy.create() }
     let created = try target.currentCollections()
     try pass { copy throws(CopyError) in try copy.complete(in: created) }
+    try pass { copy throws(CopyError) in try copy.checkArrivals() }
+    guard copies.allSatisfy({ $0.report.vanished == nil }) else {
+      throw CopyError(message: "objects that were copied earlier have vanished")
+    }
     try pass { copy throws(CopyError) in try copy.writeObjects() }
     try pass { copy throws(CopyError) in try copy.writeReferences() }
     try pass { copy throws(CopyError) in try copy.writeAliases() }

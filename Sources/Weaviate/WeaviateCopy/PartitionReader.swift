@@ -8,6 +8,8 @@ struct PartitionReader {
   private var after = ""
   /// The objects that were left out, since they were copied earlier and then deleted on the target.
   private(set) var deleted: Int = 0
+  /// The first of them.
+  private(set) var deletedIDs: [String] = []
   /// The id before the current page, and the number of objects on it.
   private var current = (after: "", count: 0)
 
@@ -67,6 +69,8 @@ struct PartitionReader {
     }
     let remaining: [ObjectVersions] = page.filter { !isDeleted($0) }
     deleted += page.count - remaining.count
+    let room: Int = CopyReport.Collection.maxDeletedIDs - deletedIDs.count
+    deletedIDs += page.filter(isDeleted).prefix(room).map(\.id)
     return remaining
   }
 

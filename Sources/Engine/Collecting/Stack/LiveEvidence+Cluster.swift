@@ -24,8 +24,12 @@ extension LiveEvidence {
     let containers = inspections.filter { container in
       container.isWeaviate || endpoints.contains { $0.service == container.service }
     }
-    guard !containers.isEmpty else { return journals(inspections) }
-    let (ends, store) = (uncleanEnds(), ClusterDamageStore(environment))
+    guard !containers.isEmpty else {
+      return journals(inspections) + (inspections.isEmpty ? unreadVolumes(timeout: timeout) : [])
+    }
+    let store = ClusterDamageStore(environment)
+    var ends: UncleanEnds? = uncleanEnds()
+    ends?.volumeCreation = volumeCreation
     let known: [KnownDamage] = containers.map { container in
       store.update(container.service, in: container.project) { ends?.update(&$0, of: container) }
     }
@@ -89,7 +93,7 @@ extension LiveEvidence {
   }
 
   /// For each node with data that is set aside, what its volume says of that; it need not run.
-  private func marks(in containers: [ContainerInspection], timeout: Double) -> [SavedResponse] {
+  func marks(in containers: [ContainerInspection], timeout: Double) -> [SavedResponse] {
     func path(_ name: String, in node: ContainerInspection) -> String {
       let data: String = node.variable("PERSISTENCE_DATA_PATH") ?? "data"
       return (data.hasPrefix("/") ? "" : node.workingDirectory + "/") + "\(data)/\(name)"

@@ -9,6 +9,8 @@ struct UncleanEnds {
   let events: [ContainerEvent]
   /// The log of each container, by its id.
   let logs: [String: [UInt8]]
+  /// When the volume with the data of a node was created; nil if unknown.
+  var volumeCreation: (ContainerInspection) -> Timestamp? = { _ in nil }
 
   /// `accounted` is the second before which kills are known already.
   private func wasKilled(_ node: ContainerInspection, since accounted: Int) -> Bool {
@@ -23,15 +25,26 @@ struct UncleanEnds {
   /// Adds what is seen now to what is known of a node.
   func update(_ damage: inout KnownDamage, of node: ContainerInspection) {
     if wasKilled(node, since: damage.accountedUntil) { damage.noteKill(before: node.runStart) }
-    let earlier: [String] = events.filter {
-      $0.project == node.project && $0.service == node.service
-        && ["start", "die"].contains($0.action)
-    }.map(\.image)
-    let newer: String? = ([damage.newerImage].compactMap { $0 } + earlier).first {
-      ImageChange(from: $0, to: node.image) == .older
-        && Self.release($0) != Self.release(node.image)
+    func isNewer(_ image: String) -> Bool {
+      ImageChange(from: image, to: node.image) == .older
+        && Self.release(image) != Self.release(node.image)
     }
-    damage.newerImage = newer == nil || StartLog(logs[node.id] ?? []).beganEmpty ? nil : newer
+    let newerRuns: [ContainerEvent] = events.filter { event in
+      event.project == node.project && event.service == node.service
+        && ["start", "die"].contains(event.action) && isNewer(event.image)
+    }
+    // The events of an image say better than the memory whether it has seen this data.
+    let remembered: String? = damage.newerImage.flatMap { image in
+      isNewer(image) && !newerRuns.contains { $0.image == image } ? image : nil
+    }
+    damage.newerImage = nil
+    guard remembered != nil || !newerRuns.isEmpty else { return }
+    guard !StartLog(logs[node.id] ?? []).beganEmpty else { return damage.dataSince = node.runStart }
+    if let created = volumeCreation(node), created <= node.created ?? created {
+      damage.dataSince = max(damage.dataSince ?? 0, Int(created.nanoseconds / 1_000_000_000))
+    }
+    let since: Int? = damage.dataSince
+    damage.newerImage = remembered ?? newerRuns.first { $0.isAfter(second: since) }?.image
   }
 
   /// The major and minor number; the format of the data does not change within them.

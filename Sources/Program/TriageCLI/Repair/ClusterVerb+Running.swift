@@ -84,6 +84,8 @@ extension ClusterVerb {
     recovery.isShared = words.has("--shared")
     recovery.hasOrphans = words.has("--orphans")
     recovery.accepted = words.all("--into-existing")
+    recovery.copiedAgain = words.all("--copy-again")
+    recovery.keptDeleted = words.all("--keep-deleted")
     recovery.port = words["--port"].flatMap { Int($0) }
     let target = try repair.node(words.required("--to"))
     try repair.recover(repair.nodes(words.operands), into: target, recovery) { copy in

@@ -63,6 +63,12 @@ extension ClusterVerb {
           summary: "copy into it, although it was made anew with other settings", isRepeatable: true
         ),
         OptionSyntax(
+          name: "--copy-again", value: .text("COLLECTION"),
+          summary: "bring back its objects that vanished after their copy", isRepeatable: true),
+        OptionSyntax(
+          name: "--keep-deleted", value: .text("COLLECTION"),
+          summary: "leave out its objects that vanished after their copy", isRepeatable: true),
+        OptionSyntax(
           name: "--port", value: .integer("PORT", 1...65_000),
           summary: "first port of the temporary nodes (default: any)"),
         .confirmation,

@@ -28,7 +28,8 @@ extension TriageConclusion {
     diagnosis.effects += remarks.effects
     diagnosis.caveats += remarks.caveats
     for (index, risk) in diagnosis.risks.enumerated() {
-      diagnosis.risks[index].command = remarks.riskCommands[risk.id] ?? risk.command
+      let safer: String? = risk.command.flatMap { remarks.saferCommands[$0] }
+      diagnosis.risks[index].command = remarks.riskCommands[risk.id] ?? safer ?? risk.command
     }
     diagnosis.recovered = diagnosis.recovered.map(stack.product.explained)
     diagnosis.isErrorLocated = diagnosis.incidents.contains {

@@ -54,7 +54,11 @@ enum LogExcerpt {
     var result: [UInt8] = []
     index += 1
     while index < bytes.count, bytes[index] != UInt8(ascii: "\"") {
-      if bytes[index] == UInt8(ascii: "\\"), index + 1 < bytes.count {
+      if bytes[index...].starts(with: #"\u"#.utf8) {
+        let scalar: Unicode.Scalar? = printableScalar(bytes[index...].dropFirst(2).prefix(4))
+        result += scalar.map { Array($0.utf8) } ?? [bytes[index]]
+        if scalar != nil { index += 5 }
+      } else if bytes[index] == UInt8(ascii: "\\"), index + 1 < bytes.count {
         index += 1
         let isBreak = "ntr".utf8.contains(bytes[index])
         result.append(isBreak ? 0x20 : bytes[index])
@@ -65,6 +69,14 @@ enum LogExcerpt {
     }
     index += 1
     return String(decoding: result, as: UTF8.self)
+  }
+
+  /// The character of four hexadecimal digits; nil for one that has to stay escaped.
+  private static func printableScalar(_ digits: ArraySlice<UInt8>) -> Unicode.Scalar? {
+    guard digits.count == 4, let code = UInt32(String(decoding: digits, as: UTF8.self), radix: 16),
+      let scalar = Unicode.Scalar(code)
+    else { return nil }
+    return scalar.properties.isGraphemeBase ? scalar : nil
   }
 
   /// Reads a number, literal, list or object verbatim, up to the next comma.

@@ -12,6 +12,8 @@ package struct KnownDamage: Equatable, Sendable {
   package private(set) var gaps: [IndexReading] = []
   /// The image that the node had before it got an older one.
   package var newerImage: String?
+  /// The second since 1970 in which its data began anew; earlier images have never seen that data.
+  package var dataSince: Int?
   /// The starts, in seconds since 1970, of the last run with signs of a kill, and the last that passed.
   private var runAfterKill: Int?
   private var passedRun: Int?
@@ -148,6 +150,7 @@ package struct KnownDamage: Equatable, Sendable {
     members["comparisonStarts"] = .object(comparisonStarts.mapValues(JSONValue.string))
     members["progressRun"] = progressRun.map { .number(Double($0)) }
     members["newerImage"] = newerImage.map(JSONValue.string)
+    members["dataSince"] = dataSince.map { .number(Double($0)) }
     members["runAfterKill"] = runAfterKill.map { .number(Double($0)) }
     members["passedRun"] = passedRun.map { .number(Double($0)) }
     return JSONValue.object(members).line + "\n"
@@ -162,6 +165,7 @@ package struct KnownDamage: Equatable, Sendable {
     (suspected, gaps) = (indexes("suspected"), indexes("gaps"))
     if suspected.isEmpty, value["killed"]?.bool == true { suspectAll() }
     (newerImage, runAfterKill) = (value["newerImage"]?.string, value["runAfterKill"]?.integer)
+    dataSince = value["dataSince"]?.integer
     overwritten = indexes("overwritten")
     progress = indexes("progress", limit: Self.maxReadings)
     progressRun = value["progressRun"]?.integer

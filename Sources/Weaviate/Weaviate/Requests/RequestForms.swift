@@ -33,7 +33,7 @@ extension SavedResponse.APIRequest {
     case .operations: "/v1/replication/replicate/list"
     case .count, .ownCount, .recount, .firstObject, .indexTest: "/v1/graphql"
     case .comparison(let collection), .equalObjects(let collection): "/v1/objects?class=\(collection)"
-    case .repair, .damage, .oldData: ""
+    case .repair, .damage, .oldData, .unreadVolume: ""
     }
   }
 
@@ -41,7 +41,7 @@ extension SavedResponse.APIRequest {
   private var maxResponseBytes: Int {
     switch self {
     case .ready, .live, .firstObject, .recount, .comparison, .equalObjects, .indexTest, .repair, .damage,
-      .oldData:
+      .oldData, .unreadVolume:
       1 << 16
     case .meta, .count, .ownCount, .shards, .shardingState, .nodesOf: 1 << 20
     case .tenants, .operations: 4 << 20

@@ -23,6 +23,7 @@ extension SavedResponse.APIRequest {
     case .repair: "repair"
     case .damage: "known-damage"
     case .oldData: "old-data"
+    case .unreadVolume: "unread-volume"
     case .indexTest: "index-test"
     case .firstObject(let collection): "first-object-\(collection)"
     case .tenants(let collection): "tenants-\(collection)"
@@ -33,7 +34,7 @@ extension SavedResponse.APIRequest {
   init?(name: String) {
     let fixed: [Self] = [
       .ready, .live, .meta, .nodes, .nodesVerbose, .statistics, .schema, .schemaLocal, .operations,
-      .shardingState(""), .repair, .damage, .oldData, .indexTest,
+      .shardingState(""), .repair, .damage, .oldData, .unreadVolume, .indexTest,
     ]
     // `count-own-` comes before its own prefix, `count-`.
     let prefixes: KeyValuePairs<String, (String) -> Self> = [

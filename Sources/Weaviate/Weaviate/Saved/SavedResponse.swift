@@ -37,6 +37,8 @@ package struct SavedResponse: Sendable {
     case damage
     /// The mark of the data that a repair has set aside; it is read from the volume, and never sent.
     case oldData
+    /// Says that a node has data, but no container of this folder; it is never sent.
+    case unreadVolume
   }
 
   /// The service whose API responded.
@@ -57,7 +59,7 @@ extension SavedResponse {
   }
 
   /// Whether this program has written it, and no node.
-  package var isRecord: Bool { [.repair, .damage, .oldData].contains(request) }
+  package var isRecord: Bool { [.repair, .damage, .oldData, .unreadVolume].contains(request) }
 
   /// Combines the files of an API folder: `<service>/<name>.json`, `.txt` and `.status`.
   ///

@@ -147,7 +147,25 @@ extension Inventory {
       "The alias \(alias) leads to \(collections.joined(separator: " or ")), depending on the node. "
         + "Only one can stay, so the clients stay stopped until you have chosen."
     }
-    return sentences + ending + clashes.sorted()
+    return sentences + ending + clashes.sorted() + widenedRoles
+  }
+
+  /// A sentence for each assigned role that also fits collections of other nodes.
+  var widenedRoles: [String] {
+    let all = Set(settings().keys)
+    var sentences: Set<String> = []
+    for (service, list) in access where schemas[service] != nil {
+      let foreign: [String] = all.subtracting(names(on: service)).sorted()
+      for role in list.roleNames {
+        let covered: [String] = foreign.filter { list.role(role, mayName: $0) }
+        let holders: [String] = list.users.filter { $0.roles.contains(role) }.map(\.name)
+        guard !covered.isEmpty, !holders.isEmpty else { continue }
+        sentences.insert(
+          "In the joined cluster, the role \(role) of \(holders.sorted().listed(max: 5)) may also "
+            + "cover \(covered.listed(max: 10)); narrow its pattern if that is not meant.")
+      }
+    }
+    return sentences.sorted()
   }
 }
 

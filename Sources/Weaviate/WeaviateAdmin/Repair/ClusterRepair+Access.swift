@@ -105,6 +105,9 @@ extension ClusterRepair {
     for (service, old) in lists {
       restoration.add(old, of: service, mayBeMerged: !journal.wereAllApart)
     }
+    if journal.isOpen || !restoration.requests.isEmpty {
+      for sentence in journal.inventory.widenedRoles { host.log("warning: \(sentence)") }
+    }
     if !restoration.requests.isEmpty {
       let owner: String = nodes[0].rootUsers.first ?? "an administrator"
       host.log("to restore the users, first set WEAVIATE_API_KEY to the key of \(owner).")

@@ -35,14 +35,16 @@ extension ClusterRepair {
     return found.filter(\.isCertain).map(\.sentence)
   }
 
+  /// Whether the running container of a node has the folder `before-repair`.
+  func showsOldData(_ node: RepairNode) -> Bool {
+    (try? exec(node, ["ls", "\(node.dataPath)/\(Self.asideFolder)"])) != nil
+  }
+
   /// The warning about old data for which neither a journal nor a mark accounts; nil without any.
   func unaccountedOldData(_ journal: RepairJournal) throws -> String? {
     let marked: Set<String> =
       try journal.stage < .recovered ? [] : marks().services.union(journal.aside)
-    let unmarked: [RepairNode] = nodes.filter { node in
-      !marked.contains(node.service)
-        && (try? exec(node, ["ls", "\(node.dataPath)/\(Self.asideFolder)"])) != nil
-    }
+    let unmarked: [RepairNode] = nodes.filter { !marked.contains($0.service) && showsOldData($0) }
     guard !unmarked.isEmpty else { return nil }
     return RepairMark.warning(
       aboutUnmarked: unmarked.services, among: nodes.services, recover: command("recover"))

@@ -23,8 +23,10 @@ extension ClusterRepair {
     guard !journal.isOpen else { return journal.inventory.accessWarnings(aside: wanted) }
     var (copied, replicated) = (0, [String: Int]())
     var (schema, uncounted) = ([CollectionSchema](), [String]())
+    var inventory = Inventory(access: try listedAccess())
     for node in nodes {
-      let own: [CollectionSchema]? = try ownSchema(of: node)?.classes.compactMap(
+      inventory.schemas[node.service] = try ownSchema(of: node)?.classes
+      let own: [CollectionSchema]? = inventory.schemas[node.service]?.compactMap(
         CollectionSchema.init)
       if own == nil { uncounted.append(node.service) }
       for collection in own ?? [] where NodeQuery.isPlain(collection.name) {
@@ -47,7 +49,7 @@ extension ClusterRepair {
       + "\(Phrase.number(replicated.values.reduce(0, +)))\(more). All nodes stop for its first steps, "
       + "and the clients until its end, which takes hours for a million objects. It needs "
       + "\(room.joined(separator: ", and "))."
-    return [work] + Inventory(access: try listedAccess()).accessWarnings(aside: wanted)
+    return [work] + inventory.accessWarnings(aside: wanted)
   }
 
   /// What the user has to know before replicas are filled.

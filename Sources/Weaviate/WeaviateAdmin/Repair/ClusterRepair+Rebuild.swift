@@ -36,6 +36,7 @@ extension ClusterRepair {
       nodes.filter { try hasTemporarySettings($0) || rebuilt.contains($0) && !runsRebuilds($0) })
     try requireRestartable(plan.refills.map(\.node))
     let clients = try runningClients()
+    if let warning = try collections(on: nodes[0]).restartWarning { host.log(warning) }
     try confirm(Self.pausePlan(clients) + plan.phrase)
     let compressed: [String] = try compressedShards()
     try record {

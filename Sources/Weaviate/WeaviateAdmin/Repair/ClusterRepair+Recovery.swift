@@ -12,10 +12,18 @@ extension ClusterRepair {
     package var hasOrphans = false
     /// The collections to copy into, although a client made them anew with other settings.
     package var accepted: [String] = []
+    /// The collections whose vanished objects are copied again, and those where they stay away.
+    package var copiedAgain: [String] = []
+    package var keptDeleted: [String] = []
     /// The first port for the temporary nodes; nil lets the engine choose.
     package var port: Int?
 
     package init() {}
+
+    /// The options with which `recover` runs like this again.
+    func options(target: RepairNode) -> [String] {
+      ["--to", target.service] + (isShared ? ["--shared"] : []) + (hasOrphans ? ["--orphans"] : [])
+    }
   }
 
   /// Copies the old data of these nodes into the cluster, and settles the inventory.
@@ -28,6 +36,7 @@ extension ClusterRepair {
     try requireProject()
     let begun = try journal()
     if begun.stage >= .recovered, named.services.allSatisfy(begun.aside.contains) {
+      if let note = begun.vanishedNote(serveOld: command("serve-old")) { return host.log(note) }
       return host.log("the old data is in the cluster, as \(journalPath) says; nothing to do")
     }
     try requireMoved(begun)
@@ -57,6 +66,7 @@ extension ClusterRepair {
     if recovery.isShared { try restoreShards(on: emptied, asking: target) }
     let sources = emptied.enumerated().map { OldData(repair: self, owner: $1, port: ports?[$0]) }
     defer { for source in sources { source.close() } }
+    try recordAnswers(of: recovery, sources: sources)
     var rounds = try RecoveryRounds(repair: self, sources: sources, target: target)
     try rounds.run(recovery, copy: copy)
     try createEmptyCollections(on: target)
@@ -80,6 +90,7 @@ extension ClusterRepair {
         && (journal.aside.contains(copy.service) || placed[copy.folder]?.holders[copy.shard] == nil)
     }
     var servedPaths: Set<String> = []
+    var bases: [String] = []
     for node in wanted {
       let old = OldData(repair: self, owner: node)
       do { servedPaths.formUnion(try old.open(with: left).map(\.path)) } catch {
@@ -88,9 +99,13 @@ extension ClusterRepair {
       }
       var served = old.node
       served.service = old.container
+      bases.append(printedBase(of: served))
       show(
         "\(old.node.service) is at \(printedBase(of: served)); to close it:\n  "
           + Self.shellLine(["docker", "rm", "-f", old.container]) + "\n")
+    }
+    if let copy = copyBackCommand(from: bases, journal) {
+      show("to copy back what the cluster lacks, also objects that clients have deleted:\n  \(copy)\n")
     }
     let unserved: [ShardCopy] = left.filter { !servedPaths.contains($0.path) }
     if !unserved.isEmpty {
@@ -149,8 +164,7 @@ extension ClusterRepair {
       let differences = Inventory.differences(
         of: current, from: old[name] ?? [], nodes: nodes.count)
       guard !differences.isEmpty else { continue }
-      var words: [String] = ["--to", target.service]
-      words += (recovery.isShared ? ["--shared"] : []) + (recovery.hasOrphans ? ["--orphans"] : [])
+      let words: [String] = recovery.options(target: target)
       let again = command("recover --yes", words + ["--into-existing", name] + journal.aside)
       throw refusal(
         .otherSettings,

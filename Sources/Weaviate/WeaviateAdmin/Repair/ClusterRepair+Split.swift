@@ -50,7 +50,8 @@ extension ClusterRepair {
       try script("[ ! -e $1 ] || mv $1 $1.$(date +%s)", on: node, [Self.asideFolder])
     }
     if !goesOn { host.remove(ledgerPath) }
-    journal.generation = earlier.generation + 1
+    journal.generation = earlier.generation + 1 + (earlier.vanished.restarts.values.max() ?? 0)
+    journal.vanished = VanishedObjects(counts: journal.vanished.counts, ids: journal.vanished.ids)
     try record { $0 = journal }
     try pause(clients)
     if journal.stage == .listed { try saveSchemas() } else { try addCollectionsMadeSince() }

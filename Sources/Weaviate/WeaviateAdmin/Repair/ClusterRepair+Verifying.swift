@@ -24,6 +24,8 @@ extension ClusterRepair {
     try endMoveOfSplitCluster(journal)
     var check = DataCheck()
     let wholeness = try waitUntilWhole(&check)
+    try requireSamples(of: journal)
+    try updateVanished()
     if journal.isOpen { try requireSettled(asking: nodes[0]) }
     let stored: [ShardCopy]? =
       try orphans ? nodes.flatMap(liveShards) : try? nodes.flatMap(liveShards)
@@ -48,14 +50,24 @@ extension ClusterRepair {
     let ended: RepairJournal = try self.journal()
     verdict.losses = ended.losses + ended.doubtfulLosses
     if let unaccounted { verdict.shortfalls.append(unaccounted) }
-    verdict.remarks += journal.deletedSince.sorted(by: <).map { collection, count in
-      "\(count.counting("object")) of \(collection) vanished after being copied, taken for deleted"
-    }
+    let vanished: String? = ended.vanishedNote(serveOld: command("serve-old"))
+    if let vanished { verdict.shortfalls.append(vanished) }
+    verdict.shortfalls += ended.guessedSettings
     verdict.remarks += check.unlisted.sorted().prefix(10).map(ReadCheck.remark)
-    if !emptied.isEmpty { verdict.next = "Import the objects of the lost shards again" }
+    let holders: [String] = verdict.losses.isEmpty ? [] : nodes.filter(showsOldData).services
+    if !holders.isEmpty {
+      verdict.wayBack = RepairMark.wayBack(from: holders, serveOld: command("serve-old"))
+    }
+    if !emptied.isEmpty {
+      verdict.next =
+        holders.isEmpty
+        ? "Import the objects of the lost shards again"
+        : "Copy the old data back, and import only what is missing then"
+    }
     if strays != nil { verdict.next = RepairError.advice(recovery) }
-    verdict.hasOldFiles = try listLeftovers(
-      journal, keepsData: !verdict.losses.isEmpty || !journal.left.isEmpty || unaccounted != nil)
+    let isInDoubt: Bool = !verdict.losses.isEmpty || unaccounted != nil || vanished != nil
+    let keepsData: Bool = isInDoubt || !journal.left.isEmpty || !ended.guessedSettings.isEmpty
+    verdict.hasOldFiles = try listLeftovers(journal, keepsData: keepsData)
     for part in check.unseen.sorted() { host.log("not checked: \(part)") }
     for note in wholeness.notes { host.log("note: \(note)") }
     return verdict

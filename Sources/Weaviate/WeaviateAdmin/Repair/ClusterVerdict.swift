@@ -9,6 +9,8 @@ package struct ClusterVerdict: Equatable, Sendable {
   var remarks: [String] = []
   /// Whether old data or archives with objects are left.
   var hasOldFiles = false
+  /// How lost objects may return from the old data; nil without any.
+  var wayBack: String?
   /// The way on if the nodes show a fault or a loss; `verify` then fails.
   package var next: String?
 
@@ -24,9 +26,10 @@ package struct ClusterVerdict: Equatable, Sendable {
     let warning =
       "warning: \(state), but \((losses + shortfalls + remarks).joined(separator: "; "))"
     guard !losses.isEmpty else { return warning }
+    let first: String = wayBack.map { "Look in the old data first: \($0). " } ?? ""
     let keeping: String = hasOldFiles ? "Keep the old data and the archives; only they," : "Only"
     return
-      "\(warning). \(keeping) a backup or an import can bring back what is missing. Then, or to "
+      "\(warning). \(first)\(keeping) a backup or an import can bring back what is missing. Then, or to "
       + "accept that, give reports --ignore weaviate/objects-lost"
   }
 

@@ -1,3 +1,4 @@
+import Basics
 import WeaviateCopy
 import JSON
 import Weaviate
@@ -164,9 +165,10 @@ final class OldData {
     let journal = try repair.journal()
     let inventory = journal.inventory
     let filled = Set(inventory.shards.filter { $0.service == owner.service }.map(\.folder))
-    let saved: [CollectionSettings] = inventory.settings().values.compactMap {
-      $0.first.flatMap(CollectionSettings.init)
-    }
+    // The cluster knows the collections that clients made while the repair was open.
+    let current: [JSONValue] = try repair.require(target, "/v1/schema")["classes"]?.elements ?? []
+    let saved: [CollectionSettings] = (inventory.settings().values.compactMap(\.first) + current)
+      .compactMap(CollectionSettings.init)
     for folder in Set(folders).sorted() where NodeQuery.isPlain(folder) && !journal.isLeft(folder) {
       if let settings = known.values.first(where: { $0.name.lowercased() == folder }) {
         guard try pending.contains(folder) || lacksReplicas(settings) else { continue }
@@ -190,8 +192,9 @@ final class OldData {
               + node.service, next: try repair.wayWithout([folder]))
         }
         let shards = try runScript(Self.keepOriginal, folder).count
-        try repair.recordLoss(
-          "the settings of \(name) were in no schema; it has factor 1 and guessed properties now")
+        let guess: String =
+          "the settings of \(name) were in no schema; it has factor 1 and guessed properties now"
+        try repair.record { $0.guessedSettings = ($0.guessedSettings + [guess]).distinct() }
         let creation = JSONValue.object(["class": .string(name), "vectorizer": .string("none")])
         try rebuild(name, shards: shards, settings: creation)
       }

@@ -10,6 +10,8 @@ struct RecoveryRounds {
   private let sources: [OldData]
   private let target: RepairNode
   private let ledger: VersionLedger
+  /// Nil unless an earlier run has copied objects.
+  private let doubt: DeletionDoubt?
   /// By service and folder, the shards that its temporary node serves.
   private var slots: [String: [String: ShardGathering.Slots]] = [:]
   /// The shards that had their turn; one that stays unread is not tried again.
@@ -19,6 +21,7 @@ struct RecoveryRounds {
 
   init(repair: ClusterRepair, sources: [OldData], target: RepairNode) throws {
     ledger = try LedgerStore(repair, holder: sources[0].owner).open()
+    doubt = try ledger.isEmpty ? nil : repair.deletionDoubt(asking: target)
     (self.repair, self.sources, self.target) = (repair, sources, target)
   }
 
@@ -57,7 +60,7 @@ struct RecoveryRounds {
       served += own
     }
     try repair.requireOldSettings(on: target, recovery)
-    try settle(served, from: sources, folders: nil, copy: copy)
+    try settle(served, from: sources, folders: nil, recovery, copy: copy)
     while true {
       unsettled = try repair.unsettledShards(asking: target)
       guard !tried.isSuperset(of: unsettled) else { return }
@@ -74,7 +77,7 @@ struct RecoveryRounds {
         opened.append(source)
       }
       guard !opened.isEmpty else { return }
-      try settle(served, from: opened, folders: Set(served.map(\.folder)), copy: copy)
+      try settle(served, from: opened, folders: Set(served.map(\.folder)), recovery, copy: copy)
     }
   }
 
@@ -105,6 +108,7 @@ struct RecoveryRounds {
   /// A shard without any object is settled only if its temporary node has loaded it.
   private func settle(
     _ served: [ShardCopy], from opened: [OldData], folders: Set<String>?,
+    _ recovery: ClusterRepair.Recovery,
     copy: (ClusterCopy) -> CopyReport
   ) throws {
     let host = repair.host
@@ -118,10 +122,12 @@ struct RecoveryRounds {
       guard !all.collections.isEmpty else { return }
     }
     all.ledger = ledger
+    all.deletionDoubt = doubt
     for node in opened.map(\.node) + [target] {
       all.ownBearers[try repair.base(of: node)] = try repair.acceptedKey(of: node)
     }
     let report = copy(all)
+    try repair.requireArrivals(in: report, recovery, target: target)
     guard report.isRecovered else {
       let failed: [String] = report.collections
         .filter { report.stopped == nil && !CopyReport(collections: [$0]).isRecovered }.map(\.name)
@@ -143,10 +149,7 @@ struct RecoveryRounds {
     }
     try repair.record { journal in
       journal.read.formUnion(read.map(\.key))
-      for collection in report.collections
-      where collection.tally.deleted > journal.deletedSince[collection.name] ?? 0 {
-        journal.deletedSince[collection.name] = collection.tally.deleted
-      }
+      for collection in report.collections { journal.vanished.note(collection) }
     }
   }
 }

@@ -59,6 +59,7 @@ package enum Refusal: String, Sendable {
   case nestedPropertyMissing = "nested-property-missing"
   case noOldData = "no-old-data"
   case otherSettings = "other-settings"
+  case copiesVanished = "copies-vanished"
 
   // MARK: An open repair
   case journalUnreadable = "journal-unreadable"

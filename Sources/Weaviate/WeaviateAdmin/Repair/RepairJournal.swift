@@ -1,3 +1,4 @@
+import Basics
 import JSON
 package import Weaviate
 
@@ -28,6 +29,8 @@ package struct RepairJournal: Equatable, Sendable {
   var switchedOn: [String] = []
   /// What the steps of the repair found lost, or maybe lost, each as a sentence.
   var notedLosses: [String] = []
+  /// The collections whose objects are back without their settings, each as a sentence.
+  var guessedSettings: [String] = []
   /// The shards that were emptied, and may never have held an object, each as a sentence.
   package var doubtfulLosses: [String] = []
   /// What the last `verify` found lost in the volumes, which a report does not read.
@@ -44,8 +47,7 @@ package struct RepairJournal: Equatable, Sendable {
   package var awaited: [String] = []
   /// Whether a user had to be created anew, so that a client may need another key.
   var hasNewKeys: Bool = false
-  /// By collection, the copied objects that were deleted before a copy was resumed.
-  var deletedSince: [String: Int] = [:]
+  var vanished = VanishedObjects()
   /// Grows whenever nodes are emptied: what was copied before is absent then, and not deleted.
   var generation: Int = 1
   /// Tells the newer of two copies: the time of the last change in milliseconds, or more.
@@ -74,6 +76,7 @@ package struct RepairJournal: Equatable, Sendable {
   package var progress: String {
     var short = self
     (short.inventory, short.read, short.restored) = (Inventory(), [], [])
+    short.vanished = VanishedObjects(counts: vanished.counts)
     return short.text
   }
 
@@ -96,6 +99,16 @@ package struct RepairJournal: Equatable, Sendable {
     guard !left.isEmpty else { return nil }
     return "old objects of \(left.joined(separator: ", ")) were left in the volumes; "
       + "`\(command) \(ClusterRepair.shellLine(aside))` serves them"
+  }
+
+  /// The objects that are only taken for deleted, and their way back; nil without any.
+  package func vanishedNote(serveOld command: String) -> String? {
+    let parts: [String] = vanished.counts.sorted(by: <).map { collection, count in
+      "\(count.counting("object")) of \(collection)"
+    }
+    guard !parts.isEmpty else { return nil }
+    return "\(parts.listed(max: 10)) vanished after being copied, taken for deleted; if that was not "
+      + "meant, \(RepairMark.wayBack(from: aside, serveOld: command))"
   }
 
   /// Whether a collection, given by its name or its folder, is left in the old data.
@@ -139,11 +152,11 @@ package struct RepairJournal: Equatable, Sendable {
       "awaitsAccess": .bool(awaitsAccess), "apart": .bool(wereAllApart),
       "unmended": .object(unmended.mapValues(number)), "doubtfulLosses": list(doubtfulLosses),
       "awaited": list(awaited), "renewsClients": .bool(hasNewKeys),
-      "generation": number(generation),
-      "deletedSince": .object(deletedSince.mapValues(number)), "revision": number(revision),
+      "generation": number(generation), "guessedSettings": list(guessedSettings),
+      "revision": number(revision),
       "access": .object(inventory.access.mapValues(\.json)),
     ]
-    return JSONValue.object(members).line + "\n"
+    return JSONValue.object(members.merging(vanished.members) { $1 }).line + "\n"
   }
 }
 
@@ -163,14 +176,18 @@ extension RepairJournal {
     (read, restored) = (Set(list("read")), Set(list("restored")))
     (switchedOn, rebuilding) = (list("switchedOn"), list("rebuilding"))
     // Older releases listed what was left on purpose among the losses.
-    notedLosses = list("losses").filter {
+    let noted: [String] = list("losses").filter {
       list("left").isEmpty || !$0.contains(" were left in the volumes")
     }
+    // They also listed guessed settings there.
+    let guessed: [String] = noted.filter { $0.hasSuffix(" guessed properties now") }
+    notedLosses = noted.filter { !guessed.contains($0) }
+    guessedSettings = list("guessedSettings") + guessed
     (verifiedLosses, doubtfulLosses) = (list("verifiedLosses"), list("doubtfulLosses"))
     (compressed, awaitsAccess) = (list("compressed"), value["awaitsAccess"]?.bool ?? false)
     awaited = list("awaited")
     hasNewKeys = value["renewsClients"]?.bool ?? false
-    deletedSince = (value["deletedSince"]?.members ?? [:]).compactMapValues(\.integer)
+    vanished = VanishedObjects(journal: value)
     generation = min(value["generation"]?.integer ?? 1, 1 << 50)
     revision = min(value["revision"]?.integer ?? 0, 1 << 50)
     wereAllApart = value["apart"]?.bool ?? false

@@ -24,6 +24,12 @@ package enum RepairMark {
       + "also those that were deleted since"
   }
 
+  /// How objects return from the old data of some services; `serveOld` is that command for the stack.
+  package static func wayBack(from services: [String], serveOld: String) -> String {
+    "`\(serveOld) \(ClusterRepair.shellLine(["--yes"] + services))` opens \(oldData), and prints "
+      + "the command that copies its objects back"
+  }
+
   /// What the volumes said when a command first asked.
   struct Reading {
     var newest: RepairJournal?

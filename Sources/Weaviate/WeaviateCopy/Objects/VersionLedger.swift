@@ -29,21 +29,24 @@ package final class VersionLedger: Sendable {
 
   private let state: Mutex<State>
   private let generation: Int?
+  private let restarts: [String: Int]
   private let read: @Sendable (Int) -> String?
   private let store: @Sendable (Int, String) throws -> Void
   private static let maxOlderEntries = 3_000_000
 
   /// `read` returns what `store` got, from part 1 on; `isPartial` says that copies ran without a ledger.
   ///
-  /// Within one `generation`, from 1 on, only a delete takes an object out of the target.
+  /// Within one `generation`, from 1 on, only a delete takes an object out of the target. `restarts`
+  /// says how many generations each collection is ahead, because it was copied again.
   package init(
-    parts: Int, isPartial: Bool, generation: Int? = nil, read: @escaping @Sendable (Int) -> String?,
+    parts: Int, isPartial: Bool, generation: Int? = nil, restarts: [String: Int] = [:], read: @escaping @Sendable (Int) -> String?,
     store: @escaping @Sendable (Int, String) throws -> Void
   ) {
     var first = State(isPartial: isPartial)
     for index in 0..<parts { Self.append(read(index + 1), to: &first) }
     (self.read, self.store) = (read, store)
     self.generation = generation
+    self.restarts = restarts
     state = Mutex(first)
   }
 
@@ -73,7 +76,7 @@ package final class VersionLedger: Sendable {
 
   /// Notes that the target has these objects, as they were read before their writes.
   func acknowledge(_ objects: [ObjectVersions]) throws(CopyError) {
-    guard let generation else { return }
+    guard let generation = objects.first.flatMap(generation(of:)) else { return }
     try update(objects) { object, entry in
       // The history is from before the announcement, which must not be undone.
       if object.needsWrite { entry.pending = object.newest.updated }
@@ -83,7 +86,21 @@ package final class VersionLedger: Sendable {
 
   /// Whether the target had an object, and lacks it now.
   func isDeleted(_ object: ObjectVersions) -> Bool {
-    object.target == nil && object.history.storedIn == generation
+    object.target == nil && hasArrived(object)
+  }
+
+  func hasArrived(_ object: ObjectVersions) -> Bool {
+    object.history.storedIn == generation(of: object)
+  }
+
+  package var isEmpty: Bool { state.withLock { $0.partCount == 0 } }
+
+  func hasEntries(for partition: CopyPartition) -> Bool {
+    state.withLock { $0.parts[partition.displayName] != nil }
+  }
+
+  private func generation(of object: ObjectVersions) -> Int? {
+    generation.map { $0 + restarts[object.partition.collection, default: 0] }
   }
 
   /// Notes which version the target has of objects that were just compared.

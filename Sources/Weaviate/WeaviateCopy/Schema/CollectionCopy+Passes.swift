@@ -134,11 +134,16 @@ extension CollectionCopy {
       while let page = try reader.next() {
         try comparison.compare(page)
         try ledger?.confirm(page)
+        if partition.tenant == nil, report.arrivedIDs.isEmpty {
+          let arrived: [String] = page.filter { $0.target != nil }.map(\.id)
+          report.arrivedIDs = Array(arrived.prefix(CopyReport.Collection.maxArrivedIDs))
+        }
         replicas.check(page)
         let done = report.tally.compared + comparison.tally.compared
         show(.comparison, done: done, of: report.tally.read)
       }
       report.tally.deleted += reader.deleted
+      if partition.tenant == nil { report.deletedIDs = reader.deletedIDs }
       if comparison.tally.compared == 0 { try expectShard(of: partition) }
       try countExactly(after: reader, on: nodes)
     }

@@ -12,6 +12,9 @@ package struct ClusterChoice {
   package private(set) var clusters: [[String]] = []
   /// The chosen cluster as the compose file has it.
   package private(set) var members: [ClusterNode] = []
+  /// The changes that link all its members, and those that give them the time to stop.
+  private(set) var linkingChanges: [SettingChange] = []
+  private(set) var graceChanges: [SettingChange] = []
   private var links: [String: NodeLinks] = [:]
 
   /// Takes the servers from the compose file, else from the containers, else from logs and API.
@@ -35,7 +38,11 @@ package struct ClusterChoice {
     if clusters.count > 1 { clusters = ranked(by: responses) }
     let chosen = Set(clusters.first ?? [])
     let nodes = written.filter { chosen.contains($0.service.name) }
-    if !nodes.isEmpty { members = WeaviateCluster(nodes).members }
+    guard !nodes.isEmpty else { return }
+    let cluster = WeaviateCluster(nodes)
+    members = cluster.members
+    linkingChanges = cluster.linkingChanges
+    graceChanges = nodes.compactMap(\.longerStopGrace)
   }
 
   package var otherServices: [String] { Array(clusters.dropFirst().joined()) }

@@ -65,18 +65,31 @@ enum ClusterErrors {
   }
 
   /// The findings without downgrades that touched no data, and with those that were reverted.
-  static func correctingDowngrades(_ findings: FindingSet, _ engine: EngineRecords) -> FindingSet {
-    FindingSet(
-      findings.all.filter { !isDowngradeOnEmptyVolume($0, findings) } + revertedDowngrades(engine))
+  static func correctingDowngrades(
+    _ findings: FindingSet, _ engine: EngineRecords, records: [SavedResponse]
+  ) -> FindingSet {
+    var dataSince: [String: Int] = [:]
+    for record in records where record.request == .damage {
+      dataSince[record.service] = KnownDamage(record.body).dataSince
+    }
+    // The events may begin after the start of the first version, and then only its end names it.
+    let runs: [ContainerEvent] = engine.events.values.filter { event in
+      ["start", "die"].contains(event.action) && Product.family(ofImage: event.image) == "weaviate"
+        && event.isAfter(second: dataSince[event.service])
+    }
+    func isOfEarlierData(_ finding: Finding) -> Bool {
+      guard finding.id == "container/image-downgraded", let service = finding.service,
+        dataSince[service] != nil
+      else { return false }
+      return !runs.contains { $0.service == service && $0.image == finding.fixes.first?.value }
+    }
+    let kept = findings.all.filter { !isDowngradeOnEmptyVolume($0, findings) && !isOfEarlierData($0) }
+    return FindingSet(kept + revertedDowngrades(among: runs, engine))
   }
 
   /// Nodes that ran an older minor version between two newer ones.
-  private static func revertedDowngrades(_ engine: EngineRecords) -> [Finding] {
-    // The events may begin after the start of the first version, and then only its end names it.
-    let runs = engine.events.values.filter {
-      ["start", "die"].contains($0.action) && Product.family(ofImage: $0.image) == "weaviate"
-    }
-    return Dictionary(grouping: runs, by: \.service).compactMap { service, events in
+  private static func revertedDowngrades(among runs: [ContainerEvent], _ engine: EngineRecords) -> [Finding] {
+    Dictionary(grouping: runs, by: \.service).compactMap { service, events in
       let minors = events.compactMap { event in
         ImageReference(event.image).version?.split(separator: ".").dropFirst().first
           .flatMap { Int($0) }

@@ -9,6 +9,8 @@ package struct ClusterLayout {
   /// The cluster as the compose file has it.
   private(set) var members: [ClusterNode] = []
   package private(set) var expected: [ExpectedNode] = []
+  private(set) var linkingChanges: [SettingChange] = []
+  private(set) var graceChanges: [SettingChange] = []
 
   init() {}
 
@@ -17,6 +19,8 @@ package struct ClusterLayout {
     logged: FindingSet = FindingSet()
   ) {
     members = choice.members
+    linkingChanges = choice.linkingChanges
+    graceChanges = choice.graceChanges
     let containers = Dictionary(inspections.map { ($0.service, $0) }) { first, _ in first }
     expected = (choice.clusters.first ?? []).map { service in
       let member = members.first { $0.service == service }

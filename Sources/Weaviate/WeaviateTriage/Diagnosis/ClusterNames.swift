@@ -105,6 +105,7 @@ struct ClusterNames {
     "read-only": [
       "weaviate/api/shards-read-only", "weaviate/disk/set-readonly", "weaviate/memory/set-readonly",
     ],
+    "with-old-data": [OldDataFindings.keptID],
     "alone": ["weaviate/api/alone-in-gossip"],
     "missing": ["weaviate/api/node-missing", "weaviate/api/unreachable"],
   ]

@@ -8,6 +8,7 @@ import StackModel
 /// Completes the remedy of any cause, so that all members run and stay together after it.
 struct ClusterPlan {
   private let base: EvidenceBase
+  private let layout: ClusterLayout
   private let nodes: [DeployedService]
 
   /// The checks below `compose/weaviate/` whose changes let an emptied node find the others.
@@ -17,14 +18,15 @@ struct ClusterPlan {
     "join-host-other-product", "join-port-wrong", "join-malformed",
   ]
 
-  init(_ base: EvidenceBase) {
+  init(_ base: EvidenceBase, _ layout: ClusterLayout) {
     self.base = base
+    self.layout = layout
     nodes = base.clusterNodes.sorted().compactMap { base.stack[$0] }
   }
 
   /// A remedy as its cause file has it, with the settings and steps that this cluster needs.
   func completed(_ remedy: Remedy) -> Remedy {
-    var remedy = nodes.count == 1 ? forSingleNode(remedy) : withMembership(remedy)
+    var remedy = nodes.count == 1 ? forSingleNode(remedy) : withStopGrace(withMembership(remedy))
     let calls: [ClusterCall] = remedy.steps.flatMap { $0.clusterCalls ?? [] }
     let isOff: Bool =
       base.products["weaviate"]?.contains { VersionRange("<1.38")?.contains($0) == true } ?? false
@@ -36,13 +38,15 @@ struct ClusterPlan {
 
   /// Adds the membership settings before emptied nodes start, which would found a cluster again.
   private func withMembership(_ remedy: Remedy) -> Remedy {
-    let fixes = Self.membershipChecks.flatMap { base.findings.all("compose/weaviate/\($0)") }
+    let checked: [SettingChange] = Self.membershipChecks.flatMap { base.findings.all("compose/weaviate/\($0)") }
       .flatMap(\.fixes)
+    let fixes: [SettingChange] = (layout.linkingChanges + checked).distinct { [$0.service, $0.path] }
     guard let start = remedy.steps.firstIndex(where: { $0.runs(.start) }), !fixes.isEmpty else {
       return remedy
     }
     var remedy = remedy
-    remedy.changes = (remedy.changes + fixes + fillSettings(remedy)).distinct {
+    let all = [layout.linkingChanges, remedy.changes, checked, fillSettings(remedy)]
+    remedy.changes = all.flatMap { $0 }.distinct {
       [$0.service, $0.path]
     }
     guard !remedy.steps.contains(where: \.appliesEdits) else { return remedy }
@@ -52,6 +56,27 @@ struct ClusterPlan {
     edit.settings = []
     remedy.steps.insert(contentsOf: writer.steps([edit]), at: start)
     return remedy
+  }
+
+  /// A repair that edits all nodes anyway also keeps later stops from killing one.
+  private func withStopGrace(_ remedy: Remedy) -> Remedy {
+    let edited = Set(remedy.changes.map(\.service))
+    guard edited.isSuperset(of: base.clusterNodes), !edited.isEmpty,
+      remedy.steps.contains(where: { $0.runs(.start) || $0.runs(.up) || $0.runs(.restart) })
+    else { return remedy }
+    var remedy = remedy
+    remedy.changes = (remedy.changes + layout.graceChanges).distinct { [$0.service, $0.path] }
+    return remedy
+  }
+
+  /// Whether a step may stop a node.
+  func restartsNode(_ remedy: Remedy) -> Bool {
+    let calls: [ClusterCall] = remedy.steps.flatMap { $0.clusterCalls ?? [] }
+    return calls.contains { ![.wait, .verify, .serveOld].contains($0.verb) }
+      || remedy.operations.contains { operation in
+        (operation.recreates || operation.action == .restart)
+          && base.clusterNodes.contains(operation.service.service)
+      }
   }
 
   /// A round of async replication that times out leaves objects unindexed, so new containers get longer.
@@ -83,6 +108,26 @@ struct ClusterPlan {
   }
 
   // MARK: Starts
+
+  /// The start of a project without containers, whose volumes may belong to an open repair.
+  func lookingFirst(_ remedy: Remedy) -> Remedy {
+    var remedy = remedy
+    let create: String? = ShellWord.line(base.stack.compose + ["create"])
+    guard remedy.cause == "compose/not-started" else {
+      remedy.warn(
+        "Before any start, run `\(create ?? "docker compose create")` and logtriage again: the "
+          + "volumes of the nodes may belong to an unfinished repair.")
+      return remedy
+    }
+    let task = "Create the containers without starting them, and run logtriage again"
+    remedy.warn(
+      "The nodes have data, and only a container shows whether a repair has moved some of it to "
+        + "before-repair. A start during such a repair can lose collections.")
+    remedy.title = task
+    remedy.steps = [Remedy.Step(task, command: create)]
+    remedy.isApplicable = false
+    return remedy
+  }
 
   /// The remedy with one `cluster up` for all that it starts or recreates of the nodes.
   ///
@@ -153,6 +198,11 @@ struct ClusterPlan {
     let arguments = options.distinct() + operations.filter(\.recreates).map(\.service.service)
     return arguments.isEmpty ? ["--no-recreate"] : arguments
   }
+}
+
+extension Remedy {
+  /// Adds a sentence to its danger.
+  mutating func warn(_ sentence: String) { caution = caution.map { "\($0) \(sentence)" } ?? sentence }
 }
 
 extension Remedy.Step {

@@ -20,6 +20,19 @@ struct DataRemarks {
     return ["Warning: \(warning)."]
   }
 
+  /// What the old data of a finished repair may still have.
+  func aboutWayBack(_ journal: RepairJournal?, causes: [FoundCause]) -> [String] {
+    let holders: [String] = base.findings.all(OldDataFindings.keptID).compactMap(\.service)
+    guard !holders.isEmpty else { return [] }
+    if let note = journal?.vanishedNote(serveOld: command("serve-old")) { return ["Warning: \(note)."] }
+    // That cause has the same as its first step.
+    guard base.findings.all.contains(where: { $0.values["loss"] ?? $0.values["possible-loss"] != nil }),
+      causes.first?.id != "weaviate/objects-lost"
+    else { return [] }
+    let way: String = RepairMark.wayBack(from: holders, serveOld: command("serve-old"))
+    return ["Look for lost objects in the old data first: \(way)."]
+  }
+
   /// How to go on where indexes are not tested; `next` counts only after a sign of damage.
   func aboutIndexes(next: DecidingStep) -> [String] {
     if base.findings.contains("weaviate/index-untested") {
@@ -66,8 +79,23 @@ struct DataRemarks {
     }
     return [
       "An ordinary stop can kill a node and leave a gap. After the repair, give the nodes a longer "
-        + "stop_grace_period; `\(stopGraceDiff)` prints the diff."
+        + "stop_grace_period; `\(stopGraceDiff)` prints the diff, and `\(command("up"))` deploys it."
     ]
+  }
+
+  /// `cluster up` for the commands that recreate a node: Compose would kill it, and swap addresses.
+  func saferCommands(for risks: [Risk]) -> [String: String] {
+    guard let up = base.values.clusterCalls[ClusterVerb.up.name] else { return [:] }
+    var nodesByCommand: [String: String] = [:]
+    for command in risks.filter(\.isPending).compactMap(\.command) {
+      let words: [String] = command.split(separator: " ").map(String.init)
+      guard let service = words.last, base.clusterNodes.contains(service), words.contains("up"),
+        !words.contains("--build"), !words.contains("&&")
+      else { continue }
+      nodesByCommand[command] = service
+    }
+    guard let line = up.adding(Set(nodesByCommand.values).sorted()).line else { return [:] }
+    return nodesByCommand.mapValues { _ in line }
   }
 
   /// The command that prints the diff for a longer `stop_grace_period`; nil if none is needed.

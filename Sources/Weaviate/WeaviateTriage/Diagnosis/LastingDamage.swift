@@ -191,6 +191,13 @@ struct LastingDamage {
   }
 }
 
+extension ContainerEvent {
+  /// Whether it may be from after a second since 1970; true without one.
+  package func isAfter(second: Int?) -> Bool {
+    (time?.nanoseconds ?? .max) / 1_000_000_000 > Int64(second ?? .min)
+  }
+}
+
 extension ContainerInspection {
   /// The start of its latest run, in seconds since 1970.
   package var runStart: Int { Int((state.started?.nanoseconds ?? 0) / 1_000_000_000) }

@@ -119,6 +119,9 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     findings.merge(FindingSet(NodeContainers(evidence.engine, layout, findings).findings))
     findings = ClusterErrors.withoutUnusedDataPaths(findings, evidence)
     findings = ClusterErrors.withoutDataSetAside(findings, evidence.engine)
+    let now: Timestamp? = evidence.now ?? evidence.engine.now
+    findings = ReplicaLag(reading: reading, containers: inspections, now: now).applied(to: findings)
+    findings.merge(FindingSet(OldDataFindings.all(in: records.filter { !nonMembers.contains($0.service) })))
     findings = repair?.applied(to: findings) ?? findings
     let running = Set(inspections.filter(\.state.isRunning).map(\.service))
     findings.merge(FindingSet(repair?.heldClients(running: running) ?? []))
@@ -132,6 +135,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     caveats = ["index-unproven", "compression-shared"].compactMap { name in
       findings.all("weaviate/api/\(name)").first.map { $0.title + "." }
     }
+    caveats += ReplicaLag.caveats(findings)
     if let left = repair?.journal.leftNote() { caveats.append("The \(left).") }
     if !secure.allSatisfy(respondingServices.contains) {
       caveats.append(
@@ -146,7 +150,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     lastingRefusals = ClusterErrors.lastingRefusals(findings, reading.cluster)
     starts = NodeStarts(findings)
     answer = ClusterAnswer(findings, reading.cluster, gaps: lasting.gapSentences)
-    findings = ClusterErrors.correctingDowngrades(findings, evidence.engine)
+    findings = ClusterErrors.correctingDowngrades(findings, evidence.engine, records: records)
     return ReadCheck.confirmingLosses(in: findings)
   }
 
@@ -199,6 +203,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     base.facts["weaviate.verify"] = commands.line(.verify)
     base.facts["weaviate.rebuild"] = commands.line(.rebuildIndex) + " --yes"
     base.facts["weaviate.recover"] = commands.line(.recover)
+    base.facts["weaviate.serve-old"] = commands.line(.serveOld)
+    base.facts["weaviate.up"] = commands.line(.up) + " --yes"
     // A ready node counts as serving even if it belongs to no cluster of this stack.
     if !readyServices.isEmpty { base.values.names["serving"] = readyServices }
     base.values.names["weaviate.endpoints"] = reading.endpoints(layout)
@@ -209,6 +215,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     // Neither a journal nor a test needs a second kind of evidence.
     let proofs: Set<String> = [
       "weaviate/api/index-gap", "weaviate/rebuild-open", "weaviate/client-held",
+      "weaviate/repair-open-elsewhere",
     ]
     if refined.cause.id == repair?.causeID || !proofs.isDisjoint(with: refined.cause.supporting) {
       refined.cause.confidence = .confirmed
@@ -240,6 +247,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     remarks.caveats =
       data.aboutOldData(on: RepairEvidence.unmarked(in: records)) + caveats
       + data.aboutIndexes(next: decidingStep) + data.aboutStops(causes: diagnosis.causes)
+    remarks.caveats += data.aboutWayBack(repair?.journal, causes: diagnosis.causes)
+    remarks.saferCommands = data.saferCommands(for: diagnosis.risks)
     remarks.riskCommands["weaviate/stop-grace-short"] = data.stopGraceDiff
     let silent = responses.filter { $0.status == 0 }.map(\.service).distinct()
     if diagnosis.verdict != .faulty, !silent.isEmpty {
@@ -255,13 +264,19 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   }
 
   package func permitted(_ remedy: Remedy, _ base: EvidenceBase) -> Remedy {
-    let planned = ClusterPlan(base).completed(remedy)
+    let planned = ClusterPlan(base, layout).completed(remedy)
     return DeniedAPIAccess(reading.cluster)?.permitted(planned) ?? repair?.permitted(planned)
       ?? planned
   }
 
   package func startingNodes(in remedy: Remedy, _ base: EvidenceBase) -> Remedy {
-    var result = ClusterPlan(base).keepingAddresses(remedy) ?? starts.ordered(remedy)
+    let plan = ClusterPlan(base, layout)
+    if base.findings.contains(OldDataFindings.unreadID), repair?.causeID == nil {
+      return plan.lookingFirst(remedy)
+    }
+    var result = plan.keepingAddresses(remedy) ?? starts.ordered(remedy)
+    let schema: [CollectionSchema] = reading.cluster.views.flatMap { $0.localSchema ?? [] }
+    if let warning = schema.restartWarning, plan.restartsNode(result) { result.warn(warning) }
     result.trials = remedy.trials.map { startingNodes(in: $0, base) }
     return result
   }

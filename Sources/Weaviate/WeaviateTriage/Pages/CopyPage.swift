@@ -75,7 +75,7 @@ package struct CopyPage {
     // One round of a recovery does not know whether all is there.
     if isRecovery, report.isRecovered {
       return counts + (total.kept > 0 ? ", \(total.kept) newer ones stay" : "")
-        + (total.deleted > 0 ? ", \(total.deleted) were deleted since and stay so" : "")
+        + (total.deleted > 0 ? ", \(total.deleted) have vanished since and are taken for deleted" : "")
     }
     return report.isComplete
       ? "all there: \(counts)" : "MISSING: not everything is there; \(counts)"

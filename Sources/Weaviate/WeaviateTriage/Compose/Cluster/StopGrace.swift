@@ -5,17 +5,26 @@ import StackModel
 
 /// The time that the nodes of a cluster get to stop.
 extension ClusterChecks {
+  var stopGrace: [Finding] {
+    raftNodes.compactMap { node in
+      node.longerStopGrace.map { change in
+        CheckRule("compose/weaviate/stop-grace-short").finding(
+          .info, node.service, "stop_grace_period is too short for a node of a cluster",
+          fixes: [change])
+      }
+    }
+  }
+}
+
+extension WeaviateNode {
   /// When nodes stop together, the last one needs at least this long.
   private static let defaultGrace: Duration = .seconds(10)
 
-  var stopGrace: [Finding] {
-    raftNodes.map(\.service).compactMap { service in
-      guard service.stopGracePeriod?.value ?? Self.defaultGrace <= Self.defaultGrace else {
-        return nil
-      }
-      return CheckRule("compose/weaviate/stop-grace-short").finding(
-        .info, service, "stop_grace_period is too short for a node of a cluster",
-        fixes: [SettingChange(service: service.name, path: "stop_grace_period", value: "1m")])
+  /// The change that gives it enough time; nil if it has that.
+  var longerStopGrace: SettingChange? {
+    guard usesRaft, service.stopGracePeriod?.value ?? Self.defaultGrace <= Self.defaultGrace else {
+      return nil
     }
+    return SettingChange(service: service.name, path: "stop_grace_period", value: "1m")
   }
 }

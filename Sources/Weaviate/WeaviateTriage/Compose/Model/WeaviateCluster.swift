@@ -63,6 +63,24 @@ struct WeaviateCluster {
     peer(toJoinBy: node).map { "\($0.service.name):\($0.gossipPort ?? 7946)" }
   }
 
+  /// The settings for one cluster, where only RAFT or gossip links some nodes; none otherwise.
+  ///
+  /// The checks of the compose file take such a node for a server of its own.
+  var linkingChanges: [SettingChange] {
+    let groups: [[Int]] = NodeLinks.groups(nodes.map(\.links))
+    guard groups.count > 1 else { return [] }
+    let outside = Set(groups.filter { !$0.contains(founderIndex) }.joined())
+    return nodes.enumerated().flatMap { index, node -> [SettingChange] in
+      let join: SettingChange? =
+        outside.contains(index) ? node.change("CLUSTER_JOIN", to: wantedJoin(of: node)) : nil
+      let raft: [SettingChange?] = [
+        node.change("RAFT_JOIN", to: wanted.raftJoin),
+        node.change("RAFT_BOOTSTRAP_EXPECT", to: wanted.expect),
+      ]
+      return ([join] + raft).compactMap { $0 }
+    }
+  }
+
   /// The node that a wrong host name was probably meant for: `node1` for the service
   /// `weaviate-node-1`.
   func nodeMeant(by host: String, from node: WeaviateNode) -> WeaviateNode? {

@@ -35,6 +35,39 @@ import Testing
     return stack
   }
 
+  @Test(arguments: [true, false]) func aNodeThatOnlyRaftLinksGetsItsJoin(isLinked: Bool) throws {
+    var stack = Self.led(collectionOfB: "Notes")
+    let settings = "b, PERSISTENCE_DATA_PATH: /var/lib/weaviate"
+    if !isLinked { stack.files["compose.yaml"]?.replace("\(settings), CLUSTER_JOIN: a", with: settings) }
+    #expect(try stack.report().contains("a:7946") == !isLinked)
+  }
+
+  @Test(arguments: [("hfresh", true), ("hnsw", false)])
+  func aRestartNamesTheIndexesThatItCanEmpty(type: String, isNamed: Bool) throws {
+    let stack = Self.led(collectionOfB: #"Notes","vectorIndexType":"\#(type)"#)
+    #expect(try stack.report().contains("empty the hfresh index of Notes") == isNamed)
+  }
+
+  @Test(arguments: [(true, 60, false), (false, 60, true), (true, 600, true)])
+  func aReplicaThatCatchesUpGetsNoRepairYet(isAsync: Bool, uptime: Int, isRepaired: Bool) throws {
+    var stack = Self.stack(["a", "b"], settings: ", RAFT_JOIN: 'a,b', RAFT_BOOTSTRAP_EXPECT: 2")
+    let members: String = [("a", "Leader"), ("b", "Follower")].map { name, state in
+      #"{"name":"\#(name)","status":"HEALTHY","leaderId":"a","raft":{"state":"\#(state)"}}"#
+    }.joined(separator: ",")
+    let schema = #"{"class":"A","replicationConfig":{"factor":2,"asyncEnabled":\#(isAsync)}}"#
+    for (name, count) in [("a", 50), ("b", 40)] {
+      stack.respond(name, "ready", 200)
+      stack.respond(name, "nodes", 200, #"{"nodes":[\#(members)]}"#)
+      stack.respond(name, "cluster-statistics", 200, #"{"statistics":[\#(members)]}"#)
+      stack.respond(name, "schema-local", 200, #"{"classes":[\#(schema)]}"#)
+      stack.respond(name, "count-A", 200, #"{"data":{"Aggregate":{"A":[{"meta":{"count":\#(count)}}]}}}"#)
+      stack.files["logs/\(name).log"] = "\(MadeStack.time(uptime)) INFO flushed\n"
+    }
+    let report: String = try stack.report()
+    #expect(report.contains("cluster fill") == isRepaired)
+    #expect(report.contains("look again") == !isRepaired)
+  }
+
   @Test func aMergedClusterGetsItsSettingsBeforeItStarts() throws {
     let report = try Self.led(collectionOfB: "Notes").report()
     let edit = try #require(report.firstRange(of: "the settings for one cluster"))

@@ -64,6 +64,17 @@ struct OpenRepairTests {
     #expect(isRunning == isStack)
   }
 
+  @Test(arguments: [true, false]) func `A loss leads to the old data first`(hasOldData: Bool) throws {
+    let name: String = hasOldData ? "old-data" : "repair"
+    let text = try report([name: record("finished", #""losses":["A has lost a shard"]"#)], ["--json"])
+    #expect(text.contains("cluster serve-old") == hasOldData)
+  }
+
+  @Test func `Guessed settings are no lost objects`() throws {
+    let guess = #""the settings of A were in no schema; it has factor 1 and guessed properties now""#
+    #expect(try report(stage: "finished", losses: guess, []).hasPrefix("HEALTHY"))
+  }
+
   @Test(arguments: [([], "FAULTY"), (["--ignore", "weaviate/objects-lost"], "HEALTHY")])
   func `A loss is a fault until it is accepted`(options: [String], verdict: String) throws {
     let text = try report(stage: "finished", losses: #""A has lost 1 of its 3 shards""#, options)

@@ -1,4 +1,5 @@
 @testable import Collecting
+import Basics
 import Docker
 import Findings
 import Testing
@@ -31,6 +32,16 @@ import Weaviate
     var event = ContainerEvent()
     (event.action, event.service, event.exitCode) = ("die", service, status)
     #expect(Self.isSuspected(events: [event]) == expected)
+  }
+
+  @Test(arguments: [(10, true), (30, false)] as [(Int64, Bool)])
+  func anImageFromBeforeTheVolumeIsNoDowngrade(created: Int64, isKept: Bool) {
+    var (event, node, damage) = (ContainerEvent(), ContainerInspection(), KnownDamage())
+    (event.action, event.image, node.image) = ("die", "weaviate:1.39.1", "weaviate:1.27.27")
+    event.time = Timestamp(nanoseconds: 20_000_000_000)
+    UncleanEnds(events: [event], logs: [:]) { _ in Timestamp(nanoseconds: created * 1_000_000_000) }
+      .update(&damage, of: node)
+    #expect((damage.newerImage != nil) == isKept)
   }
 
   @Test(arguments: [

@@ -59,6 +59,14 @@ import Testing
     #expect(result.requests.isEmpty != isGiven && result.withheld.isEmpty == isGiven)
   }
 
+  @Test(arguments: [("M*", true), ("Memos", false)])
+  func aPatternThatFitsMoreCollectionsIsNamed(pattern: String, isNamed: Bool) {
+    let role = #""roles":[{"name":"r","permissions":[{"data":{"collection":"\#(pattern)"}}]}]"#
+    var inventory = Inventory(access: ["b": Self.list(role + #","assignments":{"r":["erin"]}"#)])
+    inventory.schemas = ["a": "Main", "b": "Memos"].mapValues { [.object(["class": .string($0)])] }
+    #expect(inventory.widenedRoles.joined().contains("of erin may also cover Main") == isNamed)
+  }
+
   @Test func theSameUserGetsTheMissingRole() {
     let result = restoration(
       Self.bob(created: "1"), present: Self.bob(created: "1", role: "viewer"))

@@ -141,6 +141,7 @@ final class SimulatedCluster: RepairHost, NodeTransport {
     {
       return replicas[number - 1].files.map { "9 ./\($0)/lsm/objects/1.db\n" }.joined()
     }
+    if words.contains(where: { $0.hasSuffix("\nls") }) { return "before-repair\n" }
     if words.contains("wget") { log("requested a rebuild") }
     if words.contains("df") { return "/dev/sda 100 10 90 10% /data" }
     if words.contains("--all") { return "id" }

@@ -14,7 +14,7 @@ private final class Rounds: Sendable {
 
   /// Copies a version; the ledger is read anew, as after a kill.
   @discardableResult
-  func copy(version: Int, title: String? = nil, isPartial: Bool = false, generation: Int? = nil)
+  func copy(version: Int, title: String? = nil, isPartial: Bool = false, generation: Int? = nil, restarts: Int = 0)
     throws -> CopyTally
   {
     let source = try ObjectNode(version: "1.32.5", time: version * 1_000)
@@ -22,7 +22,7 @@ private final class Rounds: Sendable {
     source.add("Notes", ["properties": [property]])
     source.put(id, in: "Notes", ["properties": ["title": title ?? "v\(version)"]])
     let ledger = VersionLedger(
-      parts: parts.withLock { $0.count }, isPartial: isPartial, generation: generation
+      parts: parts.withLock { $0.count }, isPartial: isPartial, generation: generation, restarts: ["Notes": restarts]
     ) { number in
       self.parts.withLock { $0[number - 1] }
     } store: { _, part in
@@ -57,6 +57,22 @@ private final class Rounds: Sendable {
     rounds.cluster.target.remove(rounds.id, in: "Notes")
     let tally = try rounds.copy(version: 1, generation: generation)
     #expect(rounds.title == title && tally.isComplete && tally.deleted == 2 - generation)
+  }
+
+  @Test func aCollectionThatIsCopiedAgainGetsItsVanishedObjects() throws {
+    let rounds = try Rounds()
+    try rounds.copy(version: 1, generation: 1)
+    rounds.cluster.target.remove(rounds.id, in: "Notes")
+    #expect(try rounds.copy(version: 1, generation: 1, restarts: 1).copied == 1)
+  }
+
+  @Test(arguments: [
+    ("A", 300, 1, true), ("A", 200, 1, false), ("A", 96, 3, true), ("A", 5, 3, false),
+    ("Emptied", 5, 3, true), ("Emptied", 0, 3, false),
+  ])
+  func onlyTheLossOfAWholeShardIsAsked(name: String, vanished: Int, shards: Int, isAsked: Bool) {
+    let doubt = DeletionDoubt(accepted: [], withEmptyShard: ["Emptied"])
+    #expect(doubt.applies(to: name, vanished: vanished, of: 300, shards: shards) == isAsked)
   }
 
   @Test func anAnnouncedWriteThatNeverArrivedIsRepeated() throws {

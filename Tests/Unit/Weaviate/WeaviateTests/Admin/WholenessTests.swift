@@ -95,6 +95,17 @@ private typealias Replica = SimulatedCluster.Replica
     return journal
   }
 
+  @Test(arguments: [("10001", true), ("20001", false)])
+  func aVanishedObjectKeepsTheOldDataUntilItIsBack(id: String, isBack: Bool) throws {
+    var journal = finished
+    journal.vanished.add([id], of: "Article")
+    let nodes = SimulatedCluster([Replica()])
+    nodes.write("A=1", to: ".env.before")
+    let verdict: ClusterVerdict = try nodes.verify(journal)
+    #expect(verdict.isWhole == isBack && nodes.printed.contains("rm -r") == isBack)
+    #expect(verdict.line.contains("serve-old") == !isBack)
+  }
+
   @Test func aKnownLossIsInTheLastLine() throws {
     let line = try SimulatedCluster([Replica()]).verify(lost: ["Docs"]).line
     #expect(line.hasPrefix("warning") && line.contains("data of Docs is lost"))
