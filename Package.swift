@@ -233,7 +233,7 @@ let package = Package(
         "Essentials", "EvidenceFiles", "Failures", "FileMismatches", "Findings", "Health", "Intake",
         "Interpretation", "Live", "LogImport", "LogStream", "Platform", "Redaction", "Remedies",
         "Rendering", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateAdmin",
-        "WeaviateTriage",
+        "WeaviateTriage", "YAML",
       ]),
     module(
       "Engine/Monitoring",

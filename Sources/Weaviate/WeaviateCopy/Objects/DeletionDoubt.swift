@@ -1,4 +1,4 @@
-import Findings
+import Basics
 import Weaviate
 
 /// Tells single deletes of clients from a collection or shard that has lost what was copied into it.
@@ -42,8 +42,8 @@ extension CollectionCopy {
         return
       }
       report.vanished =
-        "\(partition.displayName) lacks \(Phrase.number(reader.deleted)) of the "
-        + "\(Phrase.count(arrived, "object")) that had arrived"
+        "\(partition.displayName) lacks \(reader.deleted) of the "
+        + "\(arrived.counting("object")) that had arrived"
     }
   }
 }

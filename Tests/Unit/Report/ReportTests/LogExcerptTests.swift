@@ -24,4 +24,10 @@ import Testing
   func theMessageComesFirst(line: String, excerpt: String) {
     #expect(LogExcerpt.of(line) == excerpt)
   }
+
+  @Test(arguments: [("003e", ">"), ("001b", nil), ("202e", nil)] as [(String, String?)])
+  func onlyAPrintableEscapeIsResolved(code: String, shown: String?) {
+    let escape: String = "\\u\(code)"
+    #expect(LogExcerpt.of(#"{"msg":"a\#(escape)b"}"#) == "a\(shown ?? escape)b")
+  }
 }
