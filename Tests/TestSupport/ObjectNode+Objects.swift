@@ -119,7 +119,8 @@ extension ObjectNode {
       let count: Int = ids.count + (overcounts && !ids.isEmpty ? 1 + ids.count / 2 : 0)
       return Self.json(["data": ["Aggregate": [words[1]: [["meta": ["count": count]]]]]])
     }
-    let prefix: Substring = query.prefix { $0 != "*" }
+    let prefix: Substring =
+      query.prefix { $0 != "*" }
       .split(separator: "\"", omittingEmptySubsequences: false).last ?? ""
     let limit: Int = words.drop { $0 != "limit" }.dropFirst().first.flatMap { Int($0) } ?? 0
     // 1.32.5 lists an outdated version beside the new one.

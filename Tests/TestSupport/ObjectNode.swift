@@ -33,7 +33,9 @@ package final class ObjectNode: @unchecked Sendable {
   ///   - time: Milliseconds since 1970 of the first write.
   ///   - overcounts: Whether it counts dead entries, as a server does after updates and deletes.
   /// - Throws: When no port is free.
-  package init(version: String = "1.32.5", time: Int = 1_700_000_000_000, overcounts: Bool = true) throws {
+  package init(version: String = "1.32.5", time: Int = 1_700_000_000_000, overcounts: Bool = true)
+    throws
+  {
     self.overcounts = overcounts
     isNew = version.compare("1.39", options: .numeric) != .orderedAscending
     self.time = time
@@ -150,7 +152,8 @@ package final class ObjectNode: @unchecked Sendable {
     case ("POST", "batch", 2):
       let list = (body as? Fields)?["objects"] as? [Fields] ?? []
       return Self.json(list.map(put))
-    case ("POST", "graphql", 1): return answer(toQuery: (body as? Fields)?["query"] as? String ?? "")
+    case ("POST", "graphql", 1):
+      return answer(toQuery: (body as? Fields)?["query"] as? String ?? "")
     default: return .init(404)
     }
   }

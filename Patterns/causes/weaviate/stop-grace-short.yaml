@@ -8,7 +8,6 @@ evidence: []
 risk-when:
   - finding: compose/weaviate/stop-grace-short
     explanation: >-
-      A stop can kill a node and leave a gap in its vector index, so apply the diff for
-      stop_grace_period that this command prints, and then run `{weaviate.up}`, not docker compose up.
-      The old containers would still get only ten seconds from Compose.
+      A stop can kill a node and damage its index: apply this diff, and then run `{weaviate.up}`, not
+      docker compose up.
 source: live servers, 1.39.0

@@ -42,7 +42,8 @@ package enum OwnCount {
 
   private static func listing(_ server: CopyServer, _ partition: CopyPartition) -> ObjectListing {
     var node = NodeReader(
-      base: server.base, bearer: server.bearer, transport: server.copy.transport, seconds: .infinity)
+      base: server.base, bearer: server.bearer, transport: server.copy.transport, seconds: .infinity
+    )
     node.isInterrupted = server.copy.isInterrupted
     return ObjectListing(node, collection: partition.collection, tenant: partition.tenant)
   }

@@ -28,7 +28,9 @@ extension LiveEvidence {
 
   /// For a project without containers, the nodes whose data may belong to an open repair.
   func unreadVolumes(timeout: Double) -> [SavedResponse] {
-    guard let name = planned?.project, let project = evidence(of: Reading()).project else { return [] }
+    guard let name = planned?.project, let project = evidence(of: Reading()).project else {
+      return []
+    }
     let members: [String] = project.weaviateClusters.filter { $0.count > 1 }.joined().map(\.service)
     guard !members.isEmpty else { return [] }
     let ids: [String] = (try? program.containers(ContainerChoice(project: name)).map(\.id)) ?? []

@@ -9,7 +9,8 @@ struct IDSlice {
   private static let maxMixedLetters = 4
 
   /// The largest slice at the start of a listing that has none of its `neighbours`.
-  static func first(of listed: ArraySlice<ListedObject>, excluding neighbours: [String]) -> IDSlice {
+  static func first(of listed: ArraySlice<ListedObject>, excluding neighbours: [String]) -> IDSlice
+  {
     let id: String = listed.first?.id ?? ""
     let length: Int = neighbours.map { sharedLength($0, id) + 1 }.max() ?? 0
     let prefix = String(id.prefix(length))

@@ -54,7 +54,10 @@ package struct ReplicaComparison: Equatable, Sendable {
 
   mutating func add(_ difference: ReplicaDifference) {
     let holders: [Int] = difference.versions.indices.filter { difference.versions[$0] != nil }
-    if holders.count == 1, replicas.count > 2 { return replicas[holders[0]].alone += 1 }
+    if holders.count == 1, replicas.count > 2 {
+      replicas[holders[0]].alone += 1
+      return
+    }
     for (index, version) in difference.versions.enumerated() where version != difference.newest {
       if version == nil { replicas[index].lacking += 1 } else { replicas[index].older += 1 }
     }

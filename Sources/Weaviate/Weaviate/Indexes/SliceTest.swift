@@ -103,7 +103,9 @@ final class SliceTest {
     let checkpoint: Checkpoint? = reading.checkpoint
     defer { reading.checkpoint = checkpoint }
     let isEmpty: Bool = settings.kind.test == .anyResult ? try findsNothing(near: probe) : false
-    defer { if isEmpty { unindexed = Lack(count: max(1, covered - withoutVector), isProven: true) } }
+    defer {
+      if isEmpty { unindexed = Lack(count: max(1, covered - withoutVector), isProven: true) }
+    }
     try test(first)
     guard total <= SliceReader.maxObjects || queries.listing.node.secondsLeft.isInfinite else {
       throw .unprovenKind
@@ -124,7 +126,9 @@ final class SliceTest {
   // MARK: Slices
 
   private func test(_ slice: IDSlice) throws(Unknown) {
-    guard let missed = try queries.ids(in: slice, missedBy: search) else { return try divide(slice) }
+    guard let missed = try queries.ids(in: slice, missedBy: search) else {
+      return try divide(slice)
+    }
     guard !missed.isEmpty else { return finish(slice) }
     let isSmall: Bool = slice.objects.count <= Self.smallSlice
     let isSearchKnown: Bool = unindexed.count >= Self.enoughExamples && withoutVector == 0
@@ -133,7 +137,8 @@ final class SliceTest {
       let ofFilter = try queries.ids(in: slice, missedBy: nil)?.intersection(missed)
     else { return try divide(slice) }
     let ofSearch: Set<String> = search == nil ? [] : missed.subtracting(ofFilter)
-    let needsReads: Bool = !ofSearch.isEmpty && !isSearchKnown || !ofFilter.isEmpty && !isFilterKnown
+    let needsReads: Bool =
+      !ofSearch.isEmpty && !isSearchKnown || !ofFilter.isEmpty && !isFilterKnown
     if !needsReads {
       unindexed.count += ofSearch.count
       unfiltered.count += ofFilter.count

@@ -32,7 +32,8 @@ extension SavedResponse.APIRequest {
       "/v1/replication/sharding-state?collection=\(collection)"
     case .operations: "/v1/replication/replicate/list"
     case .count, .ownCount, .recount, .firstObject, .indexTest: "/v1/graphql"
-    case .comparison(let collection), .equalObjects(let collection): "/v1/objects?class=\(collection)"
+    case .comparison(let collection), .equalObjects(let collection):
+      "/v1/objects?class=\(collection)"
     case .repair, .damage, .oldData, .unreadVolume: ""
     }
   }
@@ -40,7 +41,8 @@ extension SavedResponse.APIRequest {
   /// The maximum response size; it is small for requests that are sent per collection.
   private var maxResponseBytes: Int {
     switch self {
-    case .ready, .live, .firstObject, .recount, .comparison, .equalObjects, .indexTest, .repair, .damage,
+    case .ready, .live, .firstObject, .recount, .comparison, .equalObjects, .indexTest, .repair,
+      .damage,
       .oldData, .unreadVolume:
       1 << 16
     case .meta, .count, .ownCount, .shards, .shardingState, .nodesOf: 1 << 20

@@ -18,7 +18,8 @@ extension ClusterRepair {
     visit: (ReplicaDifference) throws -> Void = { _ in }
   ) throws -> ReplicaComparison {
     let listings: [ObjectListing] = try compared.map { node in
-      ObjectListing(try reader(of: node), collection: partition.collection, tenant: partition.tenant)
+      ObjectListing(
+        try reader(of: node), collection: partition.collection, tenant: partition.tenant)
     }
     var walk = ReplicaWalk(services: compared.services, listings: listings)
     do {

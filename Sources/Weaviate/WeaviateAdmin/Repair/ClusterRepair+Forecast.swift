@@ -33,7 +33,9 @@ extension ClusterRepair {
         schema.append(collection)
         guard wanted.contains(node) || collection.factor > 1 else { continue }
         let parts = try? tenants(of: collection, on: node)
-        let counts: [Int] = try (parts?.active ?? []).compactMap { try upperBound(of: $0, on: node) }
+        let counts: [Int] = try (parts?.active ?? []).compactMap {
+          try upperBound(of: $0, on: node)
+        }
         if parts?.inactive != 0 || counts.count != parts?.active.count {
           uncounted.append(collection.name)
         }

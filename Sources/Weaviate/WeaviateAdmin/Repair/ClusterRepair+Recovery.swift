@@ -105,7 +105,8 @@ extension ClusterRepair {
           + Self.shellLine(["docker", "rm", "-f", old.container]) + "\n")
     }
     if let copy = copyBackCommand(from: bases, journal) {
-      show("to copy back what the cluster lacks, also objects that clients have deleted:\n  \(copy)\n")
+      show(
+        "to copy back what the cluster lacks, also objects that clients have deleted:\n  \(copy)\n")
     }
     let unserved: [ShardCopy] = left.filter { !servedPaths.contains($0.path) }
     if !unserved.isEmpty {

@@ -38,7 +38,7 @@ extension ClusterRepair {
     }
   }
 
-  /// The objects that replicas lack; nil without any. Partitions that lack none join `filled`.
+  /// The objects that replicas lack, if any; partitions that lack none join `filled`.
   func fillBacklog(skipping filled: inout Set<String>) throws -> Pending? {
     var lacking = 0
     for collection in try collections(on: nodes[0]) where collection.factor > 1 {

@@ -122,7 +122,9 @@ extension ClusterRepair {
     let undecided: [OpenIndex] =
       isRepair ? open.filter { !$0.reading.isGap } : suspects(among: open)
     try record { journal in
-      journal.unmended = journal.unmended.filter { name, _ in open.contains { $0.reading.name == name } }
+      journal.unmended = journal.unmended.filter { name, _ in
+        open.contains { $0.reading.name == name }
+      }
     }
     let untested: [String] = check.results.compactMap { subject, result in
       result.reason.map { "\(subject) was not tested: \($0.rawValue)" }

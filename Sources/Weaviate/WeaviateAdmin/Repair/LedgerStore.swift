@@ -31,7 +31,10 @@ struct LedgerStore: Sendable {
       try store(journal.read.isEmpty ? "whole" : "partial", as: "state")
     }
     let isPartial: Bool = try read("state") != "whole"
-    return VersionLedger(parts: count, isPartial: isPartial, generation: journal.generation, restarts: journal.vanished.restarts) {
+    return VersionLedger(
+      parts: count, isPartial: isPartial, generation: journal.generation,
+      restarts: journal.vanished.restarts
+    ) {
       number in
       try? read("\(number)")
     } store: { number, text in

@@ -107,7 +107,8 @@ package struct RepairJournal: Equatable, Sendable {
       "\(count.counting("object")) of \(collection)"
     }
     guard !parts.isEmpty else { return nil }
-    return "\(parts.listed(max: 10)) vanished after being copied, taken for deleted; if that was not "
+    return
+      "\(parts.listed(max: 10)) vanished after being copied, taken for deleted; if that was not "
       + "meant, \(RepairMark.wayBack(from: aside, serveOld: command))"
   }
 

@@ -39,7 +39,8 @@ package final class VersionLedger: Sendable {
   /// Within one `generation`, from 1 on, only a delete takes an object out of the target. `restarts`
   /// says how many generations each collection is ahead, because it was copied again.
   package init(
-    parts: Int, isPartial: Bool, generation: Int? = nil, restarts: [String: Int] = [:], read: @escaping @Sendable (Int) -> String?,
+    parts: Int, isPartial: Bool, generation: Int? = nil, restarts: [String: Int] = [:],
+    read: @escaping @Sendable (Int) -> String?,
     store: @escaping @Sendable (Int, String) throws -> Void
   ) {
     var first = State(isPartial: isPartial)

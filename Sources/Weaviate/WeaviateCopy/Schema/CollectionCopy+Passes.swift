@@ -194,7 +194,8 @@ extension CollectionCopy {
   }
 
   /// Counts both sides by their ids, when a reader has reached its end.
-  private func countExactly(after reader: PartitionReader, on nodes: [CopyServer]) throws(CopyError) {
+  private func countExactly(after reader: PartitionReader, on nodes: [CopyServer]) throws(CopyError)
+  {
     for (index, side) in sources.enumerated() {
       guard let listed = reader.listed(by: side.server) else { continue }
       let held: Int = try OwnCount.held(side.server, reader.partition, listed: listed)

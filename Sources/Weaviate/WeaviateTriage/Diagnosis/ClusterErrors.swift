@@ -83,12 +83,16 @@ enum ClusterErrors {
       else { return false }
       return !runs.contains { $0.service == service && $0.image == finding.fixes.first?.value }
     }
-    let kept = findings.all.filter { !isDowngradeOnEmptyVolume($0, findings) && !isOfEarlierData($0) }
+    let kept = findings.all.filter {
+      !isDowngradeOnEmptyVolume($0, findings) && !isOfEarlierData($0)
+    }
     return FindingSet(kept + revertedDowngrades(among: runs, engine))
   }
 
   /// Nodes that ran an older minor version between two newer ones.
-  private static func revertedDowngrades(among runs: [ContainerEvent], _ engine: EngineRecords) -> [Finding] {
+  private static func revertedDowngrades(among runs: [ContainerEvent], _ engine: EngineRecords)
+    -> [Finding]
+  {
     Dictionary(grouping: runs, by: \.service).compactMap { service, events in
       let minors = events.compactMap { event in
         ImageReference(event.image).version?.split(separator: ".").dropFirst().first

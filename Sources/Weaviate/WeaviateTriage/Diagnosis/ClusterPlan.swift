@@ -38,9 +38,13 @@ struct ClusterPlan {
 
   /// Adds the membership settings before emptied nodes start, which would found a cluster again.
   private func withMembership(_ remedy: Remedy) -> Remedy {
-    let checked: [SettingChange] = Self.membershipChecks.flatMap { base.findings.all("compose/weaviate/\($0)") }
-      .flatMap(\.fixes)
-    let fixes: [SettingChange] = (layout.linkingChanges + checked).distinct { [$0.service, $0.path] }
+    let checked: [SettingChange] = Self.membershipChecks.flatMap {
+      base.findings.all("compose/weaviate/\($0)")
+    }
+    .flatMap(\.fixes)
+    let fixes: [SettingChange] = (layout.linkingChanges + checked).distinct {
+      [$0.service, $0.path]
+    }
     guard let start = remedy.steps.firstIndex(where: { $0.runs(.start) }), !fixes.isEmpty else {
       return remedy
     }
@@ -202,7 +206,9 @@ struct ClusterPlan {
 
 extension Remedy {
   /// Adds a sentence to its danger.
-  mutating func warn(_ sentence: String) { caution = caution.map { "\($0) \(sentence)" } ?? sentence }
+  mutating func warn(_ sentence: String) {
+    caution = caution.map { "\($0) \(sentence)" } ?? sentence
+  }
 }
 
 extension Remedy.Step {

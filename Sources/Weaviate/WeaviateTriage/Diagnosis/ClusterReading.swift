@@ -69,7 +69,7 @@ struct ClusterReading {
       [
         collection.name, String(collection.factor),
         Self.list(collection.schemaOn, of: names), Self.list(collection.shardsOn, of: names),
-        Self.counts(collection.counts),
+        Self.counts(of: collection),
       ]
     }
     var text =
@@ -83,12 +83,11 @@ struct ClusterReading {
       guard let phrase = collection.comparison?.phrase else { continue }
       text += "\(text.isEmpty ? "" : " ")In \(collection.name), \(phrase)."
     }
-    let heading: String = all.allSatisfy(\.areCountsExact) ? "objects" : "objects, at most"
     return [
       Effect(
         text: text,
         table: Effect.Table(
-          columns: ["collection", "factor", "schema on", "shards on", heading], rows: rows))
+          columns: ["collection", "factor", "schema on", "shards on", "objects"], rows: rows))
     ]
   }
 
@@ -98,10 +97,12 @@ struct ClusterReading {
     return nodes.count == all.count ? "all" : nodes.joined(separator: " ")
   }
 
-  private static func counts(_ counts: [String: Int]) -> String {
-    let values = Set(counts.values)
-    if values.isEmpty { return "not counted" }
-    if values.count == 1, let value = values.first { return String(value) }
-    return counts.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }.joined(separator: ", ")
+  private static func counts(of collection: Placement.Collection) -> String {
+    let values = Set(collection.counts.values)
+    guard let most = values.max() else { return "not counted" }
+    let isBound: Bool = !collection.areCountsExact && most > 0
+    guard values.count > 1 else { return isBound ? "up to \(most)" : "\(most)" }
+    let byNode: [String] = collection.counts.sorted(by: <).map { "\($0.key) \($0.value)" }
+    return (isBound ? "up to: " : "") + byNode.joined(separator: ", ")
   }
 }

@@ -24,9 +24,12 @@ struct DataRemarks {
   func aboutWayBack(_ journal: RepairJournal?, causes: [FoundCause]) -> [String] {
     let holders: [String] = base.findings.all(OldDataFindings.keptID).compactMap(\.service)
     guard !holders.isEmpty else { return [] }
-    if let note = journal?.vanishedNote(serveOld: command("serve-old")) { return ["Warning: \(note)."] }
+    if let note = journal?.vanishedNote(serveOld: command("serve-old")) {
+      return ["Warning: \(note)."]
+    }
     // That cause has the same as its first step.
-    guard base.findings.all.contains(where: { $0.values["loss"] ?? $0.values["possible-loss"] != nil }),
+    guard
+      base.findings.all.contains(where: { $0.values["loss"] ?? $0.values["possible-loss"] != nil }),
       causes.first?.id != "weaviate/objects-lost"
     else { return [] }
     let way: String = RepairMark.wayBack(from: holders, serveOld: command("serve-old"))

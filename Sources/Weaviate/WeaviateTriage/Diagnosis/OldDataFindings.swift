@@ -15,7 +15,9 @@ package enum OldDataFindings {
 
   /// The same where a container of another folder's project shows a mark; nil unless that is open.
   package static func record(ofMark mark: SavedResponse, project: String) -> SavedResponse? {
-    guard RepairJournal(String(decoding: mark.body, as: UTF8.self))?.isOpen == true else { return nil }
+    guard RepairJournal(String(decoding: mark.body, as: UTF8.self))?.isOpen == true else {
+      return nil
+    }
     let text: String = JSONValue.object(["repairedProject": .string(project)]).line
     return SavedResponse(.unreadVolume, text: text, service: mark.service, source: mark.source)
   }

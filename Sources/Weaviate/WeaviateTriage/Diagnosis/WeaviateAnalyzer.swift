@@ -121,7 +121,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     findings = ClusterErrors.withoutDataSetAside(findings, evidence.engine)
     let now: Timestamp? = evidence.now ?? evidence.engine.now
     findings = ReplicaLag(reading: reading, containers: inspections, now: now).applied(to: findings)
-    findings.merge(FindingSet(OldDataFindings.all(in: records.filter { !nonMembers.contains($0.service) })))
+    findings.merge(
+      FindingSet(OldDataFindings.all(in: records.filter { !nonMembers.contains($0.service) })))
     findings = repair?.applied(to: findings) ?? findings
     let running = Set(inspections.filter(\.state.isRunning).map(\.service))
     findings.merge(FindingSet(repair?.heldClients(running: running) ?? []))
@@ -232,7 +233,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   package func remarks(on diagnosis: StackDiagnosis) -> ProductRemarks {
     var remarks = ProductRemarks()
     if let progress = repair?.progress, diagnosis.causes.first?.id == repair?.causeID {
-      remarks.effects = [Effect(text: progress)]
+      remarks.effects = [Effect(text: progress)] + unlinkedNodes
       if diagnosis.base.findings.contains("weaviate/api/schema-differs-under-one-leader") {
         remarks.caveats = [
           "The nodes hold different collections, as after a merge of RAFT histories; the repair sets them aside again."
@@ -257,6 +258,14 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     remarks.caveats += data.aboutReplicas(in: reading.placement) + data.aboutEmptyCollections
     if let denied = DeniedAPIAccess(reading.cluster) { remarks.caveats.append(denied.caveat) }
     return remarks
+  }
+
+  /// Says which nodes the compose file does not lead to the others.
+  private var unlinkedNodes: [Effect] {
+    layout.linkingChanges.filter { $0.path == "environment.CLUSTER_JOIN" }.map { change in
+      Effect(
+        text: "\(change.service) cannot join the others without CLUSTER_JOIN, which the fix sets.")
+    }
   }
 
   package func explained(_ episode: Incident) -> Incident {

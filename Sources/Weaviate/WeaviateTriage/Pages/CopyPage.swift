@@ -75,7 +75,8 @@ package struct CopyPage {
     // One round of a recovery does not know whether all is there.
     if isRecovery, report.isRecovered {
       return counts + (total.kept > 0 ? ", \(total.kept) newer ones stay" : "")
-        + (total.deleted > 0 ? ", \(total.deleted) have vanished since and are taken for deleted" : "")
+        + (total.deleted > 0
+          ? ", \(total.deleted) have vanished since and are taken for deleted" : "")
     }
     return report.isComplete
       ? "all there: \(counts)" : "MISSING: not everything is there; \(counts)"
@@ -107,7 +108,8 @@ package struct CopyPage {
   private func counts(_ collection: CopyReport.Collection) -> String {
     (collection.sources + collection.targets).map { count in
       let bound: String = report.isPlan && count.total > 0 ? "up to " : ""
-      return "\(count.server) \(count.isComplete ? "holds \(bound)\(count.total)" : "cannot be counted")"
+      return
+        "\(count.server) \(count.isComplete ? "holds \(bound)\(count.total)" : "cannot be counted")"
     }.joined(separator: ", ")
   }
 

@@ -50,18 +50,19 @@ import Testing
   private static let oneObject = #"{"data":{"Get":{"Article":[{"_additional":{"id":"1"}}]}}}"#
   private static let failed = #"{"data":{"Get":{"Article":null}},"errors":[{"message":"busy"}]}"#
 
-  @Test(arguments: [
-    ([noObject, noObject, noObject], "objects-unlisted"),
-    ([noObject, oneObject, oneObject], "replica-unreadable"),
-    ([noObject, noObject, failed], "replica-unreadable"),
-    ([oneObject, oneObject, oneObject], "replicas-alike"),
-    ([failed, oneObject, oneObject], "replicas-alike"),
-  ])
-  func objectsAreLostOnlyIfNoNodeCanReadOne(bodies: [String], expected: String) {
+  @Test(
+    arguments: [
+      ([noObject, noObject, noObject], "objects-unlisted"),
+      ([noObject, oneObject, oneObject], "replica-unreadable"),
+      ([noObject, noObject, failed], nil),
+      ([oneObject, oneObject, oneObject], "replicas-alike"),
+      ([failed, oneObject, oneObject], "replicas-alike"),
+    ] as [([String], String?)])
+  func aReplicaIsUnreadableOnlyBesideOneWithObjects(bodies: [String], expected: String?) {
     var cluster = Self.cluster("1.39.0", plain: [30, 30, 30], own: [30, 30, 30])
     cluster.extra += zip(1..., bodies).map { ("weaviate-\($0)", .firstObject("Article"), $1) }
     let ids = cluster.ids.intersection(["objects-unlisted", "replica-unreadable", "replicas-alike"])
-    #expect(ids == [expected])
+    #expect(ids.first == expected && ids.count <= 1)
   }
 
   // MARK: Stored names

@@ -38,7 +38,9 @@ import Testing
   @Test(arguments: [true, false]) func aNodeThatOnlyRaftLinksGetsItsJoin(isLinked: Bool) throws {
     var stack = Self.led(collectionOfB: "Notes")
     let settings = "b, PERSISTENCE_DATA_PATH: /var/lib/weaviate"
-    if !isLinked { stack.files["compose.yaml"]?.replace("\(settings), CLUSTER_JOIN: a", with: settings) }
+    if !isLinked {
+      stack.files["compose.yaml"]?.replace("\(settings), CLUSTER_JOIN: a", with: settings)
+    }
     #expect(try stack.report().contains("a:7946") == !isLinked)
   }
 
@@ -60,7 +62,8 @@ import Testing
       stack.respond(name, "nodes", 200, #"{"nodes":[\#(members)]}"#)
       stack.respond(name, "cluster-statistics", 200, #"{"statistics":[\#(members)]}"#)
       stack.respond(name, "schema-local", 200, #"{"classes":[\#(schema)]}"#)
-      stack.respond(name, "count-A", 200, #"{"data":{"Aggregate":{"A":[{"meta":{"count":\#(count)}}]}}}"#)
+      stack.respond(
+        name, "count-A", 200, #"{"data":{"Aggregate":{"A":[{"meta":{"count":\#(count)}}]}}}"#)
       stack.files["logs/\(name).log"] = "\(MadeStack.time(uptime)) INFO flushed\n"
     }
     let report: String = try stack.report()

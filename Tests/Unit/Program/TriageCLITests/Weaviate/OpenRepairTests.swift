@@ -64,14 +64,17 @@ struct OpenRepairTests {
     #expect(isRunning == isStack)
   }
 
-  @Test(arguments: [true, false]) func `A loss leads to the old data first`(hasOldData: Bool) throws {
+  @Test(arguments: [true, false]) func `A loss leads to the old data first`(hasOldData: Bool) throws
+  {
     let name: String = hasOldData ? "old-data" : "repair"
-    let text = try report([name: record("finished", #""losses":["A has lost a shard"]"#)], ["--json"])
+    let text = try report(
+      [name: record("finished", #""losses":["A has lost a shard"]"#)], ["--json"])
     #expect(text.contains("cluster serve-old") == hasOldData)
   }
 
   @Test func `Guessed settings are no lost objects`() throws {
-    let guess = #""the settings of A were in no schema; it has factor 1 and guessed properties now""#
+    let guess =
+      #""the settings of A were in no schema; it has factor 1 and guessed properties now""#
     #expect(try report(stage: "finished", losses: guess, []).hasPrefix("HEALTHY"))
   }
 

@@ -7,12 +7,10 @@ import Testing
 @Suite struct WeaviateNodeReportTests {
   private static let image = "semitechnologies/weaviate"
 
-  @Test(arguments: [("1.27.27", true), ("1.39.1", false)])
-  func aRevertedDowngradeIsARiskWhereTheEventsBeginLate(between: String, isRisk: Bool) throws {
-    var stack = MadeStack()
-    stack.add("node", image: "\(Self.image):1.39.0", created: 30, started: 30)
+  /// The events of a node of 1.39.0 that has run another version for a while.
+  private static func events(between: String) -> String {
     let events = [("die", "1.39.0"), ("start", between), ("die", between), ("start", "1.39.0")]
-    stack.files["events.jsonl"] = events.enumerated().map { index, event in
+    return events.enumerated().map { index, event in
       """
       {"Type":"container","Action":"\(event.0)","Actor":{"ID":"c\((index + 1) / 2)","Attributes":\
       {"image":"\(Self.image):\(event.1)","exitCode":"0","name":"shop-node-1",\
@@ -20,6 +18,13 @@ import Testing
 
       """
     }.joined()
+  }
+
+  @Test(arguments: [("1.27.27", true), ("1.39.1", false)])
+  func aRevertedDowngradeIsARiskWhereTheEventsBeginLate(between: String, isRisk: Bool) throws {
+    var stack = MadeStack()
+    stack.add("node", image: "\(Self.image):1.39.0", created: 30, started: 30)
+    stack.files["events.jsonl"] = Self.events(between: between)
     let risks = try stack.json()["risks"] as? [[String: Any]] ?? []
     #expect(risks.contains { $0["id"] as? String == "weaviate/downgraded" } == isRisk)
   }
@@ -84,10 +89,11 @@ import Testing
     return stack
   }
 
-  @Test(arguments: [("", true), (#"{"_additional":{"id":"1"}}"#, false)])
-  func countedObjectsThatCannotBeReadAreLost(rows: String, isLost: Bool) throws {
-    let cause = (try Self.countingStack(rows: rows).json()["causes"] as? [[String: Any]])?.first
-    #expect(cause?["id"] as? String == (isLost ? "weaviate/objects-lost" : nil))
+  @Test(arguments: [("1.27.27", true), ("1.39.0", false)])
+  func countedObjectsThatCannotBeReadAreLostAfterADowngrade(between: String, isLost: Bool) throws {
+    var stack = Self.countingStack(rows: "")
+    stack.files["events.jsonl"] = Self.events(between: between)
+    #expect(try Self.firstCause(stack) == (isLost ? "weaviate/objects-lost" : nil))
   }
 
   private static func firstCause(_ stack: MadeStack) throws -> String? {

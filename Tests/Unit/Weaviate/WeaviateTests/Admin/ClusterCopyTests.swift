@@ -114,7 +114,8 @@ struct ClusterCopyTests {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 4)
     let plan = cluster.plan()
-    #expect(plan.collections.flatMap(\.sources).map(\.total) == [4])
+    #expect(
+      plan.collections.flatMap(\.sources).map(\.total) == [7], "a plan counts dead entries too")
     #expect(plan.hasWork)
     #expect(cluster.writes.isEmpty)
   }

@@ -77,7 +77,8 @@ import Testing
   @Test(arguments: TestResult.Reason.allCases, [true, false])
   func aFullTestDoesNotAdviseItself(reason: TestResult.Reason, hasRebuild: Bool) {
     // A full test loads every shard, is of this release, and reads no file.
-    let neverOfAFullTest: Bool = [.notLoaded, .olderRelease, .incomplete, .miscounted, .unreadable].contains(reason)
+    let neverOfAFullTest: Bool = [.notLoaded, .olderRelease, .incomplete, .miscounted, .unreadable]
+      .contains(reason)
     let reading = IndexReading(collection: "A", result: .unknown(reason), hasRebuild: hasRebuild)
     #expect((DecidingStep(reading, isFullTest: true) == .verify) == neverOfAFullTest)
   }

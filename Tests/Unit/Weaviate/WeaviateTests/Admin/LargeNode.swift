@@ -52,7 +52,8 @@ final class LargeNode: NodeTransport {
   func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
     requests.map { request in
       let query: String = request.body ?? ""
-      let matched: Int = query.contains("where") && !setup.isFast ? numbers(in: query.idPrefix).count : 0
+      let matched: Int =
+        query.contains("where") && !setup.isFast ? numbers(in: query.idPrefix).count : 0
       let seconds: Double = 0.001 + Double(matched) * Self.secondsForID
       state.withLock { state in
         state.seconds += seconds

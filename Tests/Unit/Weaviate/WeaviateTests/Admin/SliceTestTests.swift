@@ -28,7 +28,8 @@ import Testing
   }
 
   @Test(arguments: [
-    (1, "misses at least 1 of up to 1,048,576"), (0xff1, "of up to 1,048,576 objects: the test timed out"),
+    (1, "misses at least 1 of up to 1,048,576"),
+    (0xff1, "of up to 1,048,576 objects: the test timed out"),
   ])
   func aTestThatRunsOutOfTimeSaysHowFarItCame(missing: Int, words: String) {
     #expect(LargeNode(.init(unindexed: [missing])).test(seconds: 4).sentence.contains(words))
@@ -62,7 +63,8 @@ import Testing
   }
 
   @Test func whatAnOlderReleaseKeptFromCountsEndsByTheTestOfIDs() {
-    let doubt = #"{"caveat":"a filter does not count the stored objects","collection":"A","filterSurplus":9}"#
+    let doubt =
+      #"{"caveat":"a filter does not count the stored objects","collection":"A","filterSurplus":9}"#
     let stored = """
       {"gaps":[{"collection":"A","expected":9,"found":3}],"suspected":[\(doubt)],
       "progress":[\(doubt)],"progressRun":1}
@@ -74,7 +76,8 @@ import Testing
 
   @Test(arguments: ["", sequential]) func aFilterIsCountedBeyondOneAnswer(start: String) throws {
     let node = NodeReader(
-      base: "", bearer: nil, transport: LargeNode(.init(start: start, isFast: true)), seconds: .infinity)
+      base: "", bearer: nil, transport: LargeNode(.init(start: start, isFast: true)),
+      seconds: .infinity)
     let listing = ObjectListing(node, collection: "A")
     #expect(try FilterCensus.objects(in: listing, listed: 4_000, counted: 6_000) == LargeNode.size)
   }

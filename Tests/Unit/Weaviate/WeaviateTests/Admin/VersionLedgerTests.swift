@@ -14,7 +14,10 @@ private final class Rounds: Sendable {
 
   /// Copies a version; the ledger is read anew, as after a kill.
   @discardableResult
-  func copy(version: Int, title: String? = nil, isPartial: Bool = false, generation: Int? = nil, restarts: Int = 0)
+  func copy(
+    version: Int, title: String? = nil, isPartial: Bool = false, generation: Int? = nil,
+    restarts: Int = 0
+  )
     throws -> CopyTally
   {
     let source = try ObjectNode(version: "1.32.5", time: version * 1_000)
@@ -22,7 +25,8 @@ private final class Rounds: Sendable {
     source.add("Notes", ["properties": [property]])
     source.put(id, in: "Notes", ["properties": ["title": title ?? "v\(version)"]])
     let ledger = VersionLedger(
-      parts: parts.withLock { $0.count }, isPartial: isPartial, generation: generation, restarts: ["Notes": restarts]
+      parts: parts.withLock { $0.count }, isPartial: isPartial, generation: generation,
+      restarts: ["Notes": restarts]
     ) { number in
       self.parts.withLock { $0[number - 1] }
     } store: { _, part in

@@ -59,7 +59,10 @@ private typealias Replica = SimulatedCluster.Replica
 
   @Test(
     arguments: [0, 1],
-    [#""vectorizer":"none""#, #""vectorIndexType":"hfresh""#, #""vectorIndexConfig":{"skip":true}"#])
+    [
+      #""vectorizer":"none""#, #""vectorIndexType":"hfresh""#,
+      #""vectorIndexConfig":{"skip":true}"#,
+    ])
   func aFilterIsTestedBesideAnyVectorIndex(missed: Int, settings: String) throws {
     let nodes = SimulatedCluster([Replica(unfiltered: missed)], settings: settings)
     #expect(nodes.report.contains { $0.id == "weaviate/api/filter-incomplete" } == (missed > 0))
@@ -237,7 +240,10 @@ private typealias Replica = SimulatedCluster.Replica
 
   @Test func anIndexThatIsSwitchedOffHasNoGap() {
     let settings = #""vectorIndexConfig":{"skip":true}"#
-    #expect(readings(SimulatedCluster([Replica(unindexed: 8)], settings: settings)).map(\.result) == [.passed])
+    #expect(
+      readings(SimulatedCluster([Replica(unindexed: 8)], settings: settings)).map(\.result) == [
+        .passed
+      ])
   }
 
   @Test(arguments: [
