@@ -89,6 +89,10 @@ rules:
       - shutdown complete
       - terminating
       - terminated
+      - was sent SIGTERM
+      - was sent SIGINT
+      - was sent SIGQUIT
+      - 'Shutting down: Master'
       - giving up
       - gave up
       - will exit

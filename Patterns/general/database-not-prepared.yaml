@@ -7,6 +7,7 @@ rules:
       - 'there are pending migrations'
       - 'schema "{name}" does not exist'
       - 'column {name} does not exist'
+      - 'column "{name}" of relation "{}" does not exist'
       - 'Table ''{}.{name}'' doesn''t exist'
       - 'Unknown column ''{name}'' in ''{}'''
       - 'no such table: {name}'

@@ -93,7 +93,10 @@ struct VerdictTable {
   }
 
   private var retry: String? {
-    guard !roots.isEmpty, roots.allSatisfy({ $0.state == .recovering }) else { return nil }
+    let areUntried = roots.allSatisfy { root in
+      root.state == .recovering || root.basis == .onlyOtherWork
+    }
+    guard !roots.isEmpty, areUntried else { return nil }
     return "Try what failed once more: if it works now, these errors are old."
   }
 

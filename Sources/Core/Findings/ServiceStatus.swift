@@ -30,6 +30,8 @@ package struct ServiceStatus: Equatable, Sendable {
     /// Only the period of an incident shows its fault, and no error of its own.
     case inOutage = "in-outage"
     case noSign = "no-sign"
+    /// Its errors have stopped, and only other work has run since.
+    case onlyOtherWork = "only-other-work"
     /// A cause proves a fault of which the service shows no symptom.
     case causeProven = "cause-proven"
     /// The service is in an incident although no dependency or address links it.

@@ -53,14 +53,18 @@ struct ErrorReading {
 
   /// Reads at least one line.
   private init(lines: [Substring]) {
-    let chain = lines.count == 1 ? [] : Self.pythonChain(lines) ?? Self.chain(lines)
+    let pythonChain = lines.count == 1 ? nil : Self.pythonChain(lines)
+    let chain = lines.count == 1 ? [] : pythonChain ?? Self.chain(lines)
     let index = chain.first { Self.parts(of: lines[$0]).message.count > 0 } ?? chain.first ?? 0
     let trace = (chain.isEmpty ? [0] : chain).firstResult { index in
       StackTrace(lines[index], above: Array(lines[..<index]), below: Array(lines[(index + 1)...]))
     }
     var (type, message) = Self.parts(
       of: chain.isEmpty ? trace?.error[...] ?? lines[0] : lines[index])
-    if message.isEmpty || message.last == ":" || type == nil && !message.holds(" ") {
+    let countsErrors = type != nil && message.first?.isNumber == true && message.holds(" error")
+    if countsErrors || (pythonChain != nil && message.last == ":") {
+      message = Self.joining(message, withFirstItemOf: lines[(index + 1)...])
+    } else if message.isEmpty || message.last == ":" || type == nil && !message.holds(" ") {
       // The line only announces the reason, which may follow an excerpt of the source.
       let rest = lines[(index + 1)...].lazy.map(\.trimmingBlanks).filter { !$0.isEmpty }
       let told = Array(rest.prefix { !$0.hasPrefix("at ") && !$0.hasPrefix("File \"") })
@@ -77,6 +81,20 @@ struct ErrorReading {
       },
       frame: trace?.frames.first)
     line = (lines[index], index)
+  }
+
+  /// A message that announces a list, with the first item: a name, and what is wrong with it.
+  private static func joining(_ message: String, withFirstItemOf lines: ArraySlice<Substring>)
+    -> String
+  {
+    let item = lines.lazy.map(\.trimmingBlanks).filter { line in !line.isEmpty }.prefix { line in
+      !line.hasPrefix("at ") && !trailers.contains(where: line.hasPrefix)
+    }
+    return item.prefix(2).reduce(message) { joined, line in
+      // Pydantic adds the value that it was given, which may be a secret.
+      let words = line[..<(line.firstRange(of: " [type=")?.lowerBound ?? line.endIndex)]
+      return joined.last == ":" ? "\(joined) \(words)" : "\(joined): \(words)"
+    }
   }
 
   /// The last lines of Python's tracebacks, the innermost first; nil without one.

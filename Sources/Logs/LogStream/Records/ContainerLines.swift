@@ -121,6 +121,8 @@ final class ContainerLines {
     lineCount = 1
     if !lineOffsets.isEmpty { lineOffsets.removeAll(keepingCapacity: true) }
     trace = Self.trace(of: text, message: header.message, header.isPresent)
+    // `--tail` may have cut off the head of a traceback.
+    if indent == 2, TraceRules.isPythonFrame(text) { (trace, indent) = (.python, 0) }
     held.removeAll(keepingCapacity: true)
   }
 

@@ -41,7 +41,7 @@ package enum TraceRules {
     case starts
   }
 
-  private static let maxHeldLines = 8
+  static let maxHeldLines: Int = 8
 
   /// Decides whether a line continues a record; the line is not blank and has no header.
   static func classify(_ line: ByteText, after record: TraceContext) -> Decision {
@@ -66,9 +66,7 @@ package enum TraceRules {
       if isPythonJoiner(line) { return .continues(.pythonJoined) }
       // An exception group is indented as a whole, its last line too.
       return record.indent == 0 && isExceptionLine(line) ? .continues(.pythonEnd) : .starts
-    case .pythonEnd:
-      if isPythonJoiner(line) { return .continues(.pythonJoined) }
-      return record.heldLines == 0 && isPythonDetail(line) ? .continues(.pythonEnd) : .starts
+    case .pythonEnd: return classifyAfterPythonError(line, after: record)
     case .pythonJoined:
       return isTraceback(line) ? .continues(.python) : .starts
     case .exception:
@@ -125,8 +123,7 @@ package enum TraceRules {
     case .pythonEnd: return isPythonJoiner(line)
     case .pythonJoined: return isTraceback(line)
     case .exception, .frames, .node:
-      return isCause(line)
-        || indent > 0 && (line.hasPrefix("at ", at: indent) || line.hasPrefix("... ", at: indent))
+      return isCause(line) || isJavaFrame(line)
     case .go: return isGoFrame(line) || line.hasPrefix("\t/") || line.hasPrefix("created by ")
     case .php: return line.hasPrefix("#") && isPHP(line)
     case .none, .nested, .rust: return false
@@ -140,6 +137,9 @@ package enum TraceRules {
   ) -> Decision {
     let rest = line.dropping(indent)
     let isFrame = rest.hasPrefix("at ") || rest.hasPrefix("... ")
+    if record.holdsText, record.state == .pythonEnd {
+      return isExplanationInMessage(line) ? .continues(.pythonEnd) : .starts
+    }
     if record.holdsText { return isFrame ? .continues(.frames) : .starts }
     if record.heldLines > 0, record.state == .none || record.state == .pythonEnd { return .starts }
     // A single blank is how pg_ctl, Flask and RabbitMQ start lines of their own.
@@ -163,7 +163,8 @@ package enum TraceRules {
   /// Classifies a line after a record that is not a trace.
   private static func classifyAfterPlain(_ line: ByteText, after record: TraceContext) -> Decision {
     guard record.heldLines == 0 else { return .starts }
-    if isCause(line) { return .continues(.exception) }
+    // After frames that have lost their exception, the cause is all that tells the error.
+    if isCause(line) { return isJavaFrame(record.firstLine) ? .starts : .continues(.exception) }
     if record.lineCount > 1, isClosing(line) { return .continues(.none) }
     if isPHP(line), record.lineCount > 1 || record.firstLine.contains("PHP ") {
       return .continues(.php)
@@ -211,9 +212,10 @@ package enum TraceRules {
     return isExceptionOpening(line) ? .exception : .none
   }
 
-  /// Whether the text of a record holds a stack trace from its beginning.
+  /// Whether the text of a record holds a stack trace with its exception.
   package static func hasTrace(_ text: ByteText) -> Bool {
-    guard text.firstIndex(of: UInt8(ascii: "\n")) != nil, !isRestOfTrace(text) else { return false }
+    guard text.firstIndex(of: UInt8(ascii: "\n")) != nil else { return false }
+    if isRestOfTrace(text) { return isHeadlessTraceback(text) }
     return text.contains("Traceback (most recent call last)") || text.hasPrefix("panic: ")
       || text.contains("\n    at ") || text.contains("\n\tat ") || text.contains("\n   at ")
   }
@@ -225,6 +227,11 @@ package enum TraceRules {
     let lastLine = text.dropping((text.lastIndex(of: 0x0A) ?? -1) + 1)
     return text.hasPrefix("at ", at: indent) || text.contains("  File \"")
       || isExceptionOpening(lastLine)
+  }
+
+  private static func isJavaFrame(_ line: ByteText) -> Bool {
+    let indent = line.skippingBlanks(from: 0)
+    return indent > 0 && (line.hasPrefix("at ", at: indent) || line.hasPrefix("... ", at: indent))
   }
 
   /// Whether a line is only a frame of Ruby: `app/cart.rb:10:in 'total'`.
@@ -240,32 +247,6 @@ package enum TraceRules {
     return header.contains("\t") && line.contains(".") && !line.contains(" ")
   }
 
-  private static func isTraceback(_ line: ByteText) -> Bool {
-    line.byte(line.count - 1) == UInt8(ascii: ":")
-      && line.hasSuffix("Traceback (most recent call last):")
-  }
-
-  /// Whether a line is part of a Python exception group:
-  /// `| ExceptionGroup: many (1 sub-exception)`.
-  private static func isGroupBar(_ line: ByteText, _ indent: Int) -> Bool {
-    let mark = line.byte(indent)
-    return indent > 0 && (mark == UInt8(ascii: "|") || mark == UInt8(ascii: "+"))
-  }
-
-  /// Whether a line can end a Python traceback: `KeyError: 'x'`, or a bare name such as
-  /// `SystemExit`.
-  private static func isExceptionLine(_ line: ByteText) -> Bool {
-    var at = 0
-    while isNameByte(line.byte(at)) { at += 1 }
-    return at > 0 && !line.byte(0).isDigit
-      && (at == line.count || line.byte(at) == UInt8(ascii: ":"))
-  }
-
-  private static func isPythonJoiner(_ line: ByteText) -> Bool {
-    line.hasPrefix("During handling of the above exception, another exception occurred:")
-      || line.hasPrefix("The above exception was the direct cause of the following exception:")
-  }
-
   /// Whether a line is a frame of V8's abort report: ` 1: 0x7f57a981c938 node::Abort()`.
   private static func isNativeFrame(_ line: ByteText, _ indent: Int) -> Bool {
     var at = indent
@@ -276,18 +257,6 @@ package enum TraceRules {
   /// Whether a record starts V8's abort report: `FATAL ERROR: Reached heap limit`.
   private static func isNativeAbort(_ record: TraceContext) -> Bool {
     record.state == .none && record.firstLine.hasPrefix("FATAL ERROR: ")
-  }
-
-  /// Whether SQLAlchemy added a line to an error's message, which a program may print without a trace.
-  private static func isOfSQLAlchemy(_ line: ByteText) -> Bool {
-    line.hasPrefix("[SQL:") || line.hasPrefix("[parameters: ")
-      || line.hasPrefix("(Background on this error at: ")
-  }
-
-  /// Whether psycopg added a line to an exception.
-  private static func isPythonDetail(_ line: ByteText) -> Bool {
-    line.hasPrefix("DETAIL:")
-      || line.hasPrefix("HINT:") || line.hasPrefix("LINE ") || line.hasPrefix("CONTEXT:")
   }
 
   /// Whether a line points to more about the one before: .NET's inner exception, rustc's source file.
@@ -389,7 +358,7 @@ package enum TraceRules {
           || line.hasPrefix(": ", at: at))
   }
 
-  private static func isNameByte(_ byte: UInt8) -> Bool {
+  static func isNameByte(_ byte: UInt8) -> Bool {
     byte.isAlphanumeric || byte == UInt8(ascii: "_") || byte == UInt8(ascii: ".")
   }
 }

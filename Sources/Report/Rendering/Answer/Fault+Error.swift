@@ -25,6 +25,7 @@ extension Fault {
     {
       quotes.remove(at: 1)
     }
+    addException(from: entries)
     guard cause?.isLastResort ?? true, errors.first?.work.isEmpty ?? true,
       let reason = entries.first(where: {
         $0.service == services.first && $0.status == .current && $0.id != nil && !$0.work.isEmpty
@@ -36,6 +37,21 @@ extension Fault {
     else { return }
     quotes = Array(quotes.filter { $0.group != reason }.prefix(1))
     quotes.insert(Quote(evidence: reason.sample, keywords: [], group: reason), at: 0)
+  }
+
+  /// Quotes the service's current exception first, where no quote states an error.
+  ///
+  /// A framework may repeat the whole chain in a warning, which then outranks the trace.
+  private mutating func addException(from entries: [ErrorList.Entry]) {
+    guard cause?.isLastResort ?? true, !quotes.isEmpty, errors.allSatisfy(\.isWarning) else {
+      return
+    }
+    let exception = entries.first { entry in
+      entry.service == services.first && entry.status == .current && !entry.isWarning
+        && entry.error.type != nil && entry.work.isEmpty
+    }
+    guard let exception else { return }
+    quotes = [Quote(evidence: exception.sample, keywords: [], group: exception), quotes[0]]
   }
 
   /// Puts the error into the headline, unless a cause says more than its class.

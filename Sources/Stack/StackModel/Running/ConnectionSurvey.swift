@@ -10,6 +10,8 @@ struct ConnectionSurvey {
   private let isStackKnown: Bool
   /// When each service last logged that it listens.
   private let listeningSince: [String: Timestamp]
+  /// The services of whose logs some line is known.
+  private let servicesWithLogs: Set<String>
   private let looping: Set<String>
   private let recreatedPeers: [String: [String]]
   private let stack: Stack
@@ -33,6 +35,8 @@ struct ConnectionSurvey {
       since[service] = max(since[service] ?? last, last)
     }
     listeningSince = since
+    servicesWithLogs = Set(
+      findings.filter { finding in finding.kind == .log }.compactMap(\.subject?.name))
     let own = records.findings()
     looping = Set(
       own.filter { EngineRecords.loopIDs.contains($0.id) }.compactMap(\.subject?.name))
@@ -133,7 +137,12 @@ struct ConnectionSurvey {
     if !directory.shareNetwork(client, service) {
       return makeFinding("peer-no-shared-network", peer, finding, service)
     }
-    if isDown(service) { return makeFinding("peer-not-running", peer, finding, service) }
+    // The engine resolves the name of each running service, which tells even without its records.
+    let showsNoLife =
+      isStackKnown && records.inspections.isEmpty && !servicesWithLogs.contains(service)
+    if isDown(service) || showsNoLife {
+      return makeFinding("peer-not-running", peer, finding, service)
+    }
     return earlyOrRefused(peer, by: client, finding, service)
   }
 

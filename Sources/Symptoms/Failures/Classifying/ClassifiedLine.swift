@@ -68,6 +68,8 @@ struct ClassifiedLine: Sendable {
   }
   var knownClass: FailureClass? { quality >= .knownMessage ? failureClass : nil }
   var isException: Bool { LineForm(messageText[...]).isException || ErrorChain.hasTrace(candidate) }
+  /// Whether it says that something has ended or failed, and not why.
+  var onlyReportsEnd: Bool { (isSummary || isGivenUp) && knownClass == nil && !isException }
   var count: Int { candidate.count }
   /// The numbers of the first and last such record in the container's log.
   var first: Int { candidate.first }

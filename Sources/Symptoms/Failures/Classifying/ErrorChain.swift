@@ -28,10 +28,15 @@ enum ErrorChain {
   ///
   /// `throw new Error('…')` has the words of the error, and would be taken for it.
   private static func withoutQuotedSource(_ record: [ClassifiedLine]) -> [ClassifiedLine] {
-    guard record.count > 3, record[0].messageText.last?.isNumber == true,
-      record[2].messageText.allSatisfy({ $0 == "^" || $0.isWhitespace })
+    guard record.count > 2, record[0].messageText.last?.isNumber == true else { return record }
+    let hasCaret = record[2].messageText.allSatisfy { $0 == "^" || $0.isWhitespace }
+    if hasCaret, record.count > 3 { return [record[0]] + record[2...] }
+    // A minified line is too long for a caret.
+    guard record[0].isFrame, record[0].messageText.contains("js:"),
+      let error = record.dropFirst().firstIndex(where: { LineForm($0.messageText[...]).isException }
+      )
     else { return record }
-    return [record[0]] + record[2...]
+    return [record[0]] + record[error...]
   }
 
   /// Whether a record has stack frames.
@@ -45,6 +50,9 @@ enum ErrorChain {
       let rest = record[(header + 1)...]
       let depth = max(1, rest.first.map(indent) ?? 0)
       return rest.firstIndex { indent(of: $0) < depth && !$0.isFrame }
+    }
+    if record.first?.messageText.hasPrefix("  File \"") == true {
+      return record.firstIndex { line in indent(of: line) == 0 && !line.isFrame }
     }
     let causes = record.indices.filter { namesCause(record[$0]) }
     let known = causes.last { record[$0].quality >= .knownMessage }

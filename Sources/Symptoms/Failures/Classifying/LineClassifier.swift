@@ -28,9 +28,22 @@ struct LineClassifier {
     guard !lines.isEmpty else {
       return [classify(Substring(candidate.written), offset: 0, of: candidate)]
     }
-    let result = lines.map { classify($0.element, offset: $0.offset, of: candidate) }
+    var result = lines.map { classify($0.element, offset: $0.offset, of: candidate) }
+    Self.nameFields(in: &result)
     return ErrorChain.promotingReason(
       in: result[0].isHarmless ? result.filter { !Self.isDetail($0.messageText[...]) } : result)
+  }
+
+  /// Quotes each complaint of Pydantic together with the line above it, which names the field.
+  private static func nameFields(in record: inout [ClassifiedLine]) {
+    for index in record.indices.dropFirst() where record[index].messageText.contains(" [type=") {
+      let field = record[index - 1]
+      guard !field.messageText.contains(" ") else { continue }
+      record[index].objects.insert(field.messageText, at: 0)
+      record[index].evidence = Evidence(
+        source: field.evidence.source, line: field.evidence.line, time: field.evidence.time,
+        text: field.messageText + record[index].evidence.text)
+    }
   }
 
   /// Whether PostgreSQL added a line to the one before: `DETAIL:  Connection matched`.

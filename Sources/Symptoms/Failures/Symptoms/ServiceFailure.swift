@@ -45,9 +45,17 @@ package struct ServiceFailure: Sendable {
     let endOfStart = (analysis.log.ready ?? analysis.log.successes.first)?.record ?? 0
     if !analysis.hasEnded, best.status != .current, best.line.last < endOfStart {
       let ofWork = all.first { line, status in
-        status == .current && line.last > endOfStart && line.candidate.level >= .error
+        let isGraver = status == .current || (status == .unconfirmed && best.status == .minor)
+        return isGraver && line.last > endOfStart && line.candidate.level >= .error
       }
       best = ofWork ?? best
+    }
+    // A supervisor reports the end of its workers after the exception that ended them.
+    if best.line.onlyReportsEnd {
+      let exception = all.first { line, _ in
+        line.isException && (1...HealthPolicy.shutdownLines).contains(best.line.last - line.last)
+      }
+      best.line = exception?.line ?? best.line
     }
     var line = analysis.classifier.classified(best.line)
     let ranked = all.map(\.line)

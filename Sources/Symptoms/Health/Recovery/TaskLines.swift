@@ -14,6 +14,10 @@ struct TaskLines: Sendable {
     let reportsResult: Bool
     private(set) var last = Moment(record: 0)
     private var bursts: [Burst] = []
+    /// The longest time between two of them, in seconds.
+    fileprivate var longestPause = 0.0
+    /// The bursts of all errors, warnings and retries of the log.
+    fileprivate var complaints: [Burst] = []
     private var knownRecords: Set<Int> = []
 
     fileprivate init(_ text: String, opening: String) {
@@ -49,8 +53,17 @@ struct TaskLines: Sendable {
     }
 
     /// The number of lines between the first and the last of some errors.
+    ///
+    /// A short pause ends no burst, so an even spread alone would put lines where none were.
     func count(during errors: Burst) -> Int {
-      let room = errors.last.record - errors.first.record + 1 - errors.count
+      if let seconds = errors.seconds, longestPause > seconds { return 0 }
+      let reach = HealthPolicy.minRepeats
+      let ofSameFault = complaints.filter { burst in
+        burst.first.record >= errors.first.record - reach
+          && burst.last.record <= errors.last.record + reach
+      }
+      let taken = max(errors.count, ofSameFault.map(\.count).reduce(0, +))
+      let room = errors.last.record - errors.first.record + 1 - taken
       return max(0, min(room, count(after: errors.first.record) - count(after: errors.last.record)))
     }
 
@@ -82,14 +95,19 @@ struct TaskLines: Sendable {
 
   init(_ activity: Activity) {
     var byOpening: [String: Series] = [:]
+    var complaints: [Burst] = []
     for kind in activity.kinds where kind.role != .debug {
-      guard !kind.role.isTrouble || kind.first.level == .quiet else { continue }
-      let text = kind.text
-      guard let opening = Self.opening(of: text) else { continue }
-      for burst in kind.bursts.kept {
-        byOpening[opening, default: Series(text, opening: opening)].add(burst)
+      let isComplaint = kind.role.isTrouble && kind.first.level != .quiet
+      guard !isComplaint, let opening = Self.opening(of: kind.text) else {
+        complaints += kind.bursts.kept
+        continue
       }
+      var lines = byOpening[opening] ?? Series(kind.text, opening: opening)
+      for burst in kind.bursts.kept { lines.add(burst) }
+      lines.longestPause = max(lines.longestPause, Double(kind.gaps?.upperBound ?? 0) / 1e9)
+      byOpening[opening] = lines
     }
+    for opening in byOpening.keys { byOpening[opening]?.complaints = complaints }
     // A log of free text has more kinds than an activity keeps.
     let requests = Set(activity.lastRequests.all.map(\.record))
     for sample in activity.lines.tail where !requests.contains(sample.place.record) {

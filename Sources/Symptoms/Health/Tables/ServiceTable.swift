@@ -39,6 +39,8 @@ enum ServiceTable {
     Row("errors-go-on", (.failing, Reason.symptom)) { $0.failsAtWork },
     // A server's saved log ends with `Waiting for the cache...`, and the cache is ready.
     Row("ends-with-wait", (.suspect, Reason.waiting)) { $0.startWait?.progress == .doubtful },
+    // Twenty refused connections, and since then only lines about memory.
+    Row(.onlyOtherWork, (.suspect, Reason.symptom)) { $0.hasOnlyOtherWorkSince },
     // An excerpt ends with `panic: runtime error: index out of range`.
     Row("errors-unresolved", (.suspect, Reason.symptom)) { $0.has(.current, .unconfirmed) },
     // The last error precedes a restart, and no request has come since.
@@ -111,6 +113,15 @@ struct ServiceFacts {
 
   func has(_ statuses: SymptomStatus...) -> Bool {
     decisions.contains { statuses.contains($0.status) }
+  }
+
+  /// Whether its errors have stopped, and nothing shows that their work was tried again.
+  var hasOnlyOtherWorkSince: Bool {
+    guard !has(.current) else { return false }
+    return zip(symptomFacts, decisions).contains { facts, decision in
+      decision.status == .unconfirmed
+        && (facts.hasOnlyOtherLinesSince || facts.hasOnlyOtherWorkSince)
+    }
   }
 
   /// Whether work fails, the program ends in an exception, or it runs and logs severe errors.

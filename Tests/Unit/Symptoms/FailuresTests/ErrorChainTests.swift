@@ -28,6 +28,16 @@ import Testing
     #expect(AnalysedLog([record]).decisive?.evidence.text == shown)
   }
 
+  @Test(arguments: [
+    ("ERROR worker /srv/till failed, exiting", true),
+    ("ERROR open /till: permission denied", false),
+  ])
+  func aReportOfTheEndYieldsToTheExceptionBeforeIt(last: String, isException: Bool) {
+    let trace = "Traceback (most recent call last):\n  File \"a.py\", line 1, in f\nshop.Closed"
+    #expect(
+      AnalysedLog([trace, last]).decisive?.evidence.text == (isException ? "shop.Closed" : last))
+  }
+
   @Test(arguments: [(true, "ERROR the lid is off"), (false, "ERROR open /till: permission denied")])
   func anExitLineDividesRuns(hasExited: Bool, shown: String) {
     var activity = SampleLog.activity(["ERROR open /till: permission denied"])
