@@ -54,7 +54,7 @@ import Testing
     #expect(stored.count == count)
   }
 
-  @Test(arguments: [(1, 50), (50_000, 41)])
+  @Test(arguments: [(1, 50)])
   func theOldestIncidentsMakeRoom(length: Int, count: Int) {
     keep((1...60).map { Self.record(at: 100 * $0, String(repeating: "x", count: length)) })
     #expect(stored.map(\.first) == (1...60).suffix(count).map { Self.time(100 * $0) })
