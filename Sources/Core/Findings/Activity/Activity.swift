@@ -7,6 +7,10 @@ package struct Activity: Equatable, Sendable, Codable {
   package var intervals: IntervalCounts = IntervalCounts()
   /// The requests with a server error, on any route.
   package private(set) var failures = Bursts()
+  /// The same by time, route and status; nil for none, and in what earlier releases stored.
+  package private(set) var failureCells: FailureCells?
+  /// The times whose lines were deleted or forgotten, so that their silence means nothing; nil for none.
+  package var lostPeriods: [ClosedRange<Timestamp>]?
   /// The requests with any other status.
   package private(set) var answered: Int = 0
   /// The work that has succeeded, without probes; nil for none, and in what earlier releases stored.
@@ -84,6 +88,8 @@ package struct Activity: Equatable, Sendable, Codable {
     place.successes = answered
     if request.outcome == .failed {
       failures.add(place, spread: spread, pause: .work, limit: Self.maxFailureBursts)
+      if case nil = failureCells { failureCells = FailureCells() }
+      failureCells?.add(route: hash, status: status, at: place)
     } else {
       answered += 1
     }
@@ -107,6 +113,11 @@ package struct Activity: Equatable, Sendable, Codable {
     intervals.merge(later.intervals)
     failures.append(
       later.failures, after: afterRequests, pause: .work, limit: Self.maxFailureBursts)
+    if let more = later.failureCells {
+      failureCells = failureCells ?? FailureCells()
+      failureCells?.append(more, after: afterRequests)
+    }
+    if let more = later.lostPeriods { lostPeriods = (lostPeriods ?? []) + more }
     answered += later.answered
     if let more = later.timing {
       timing = timing ?? Timing()

@@ -106,9 +106,9 @@ struct Story {
     }
     let interruptions = assessment.interruptions.map { incident in
       let started = Phrase.list(incident.outage?.restarted ?? [], max: 3)
+      let reason = started.isEmpty ? "a server did not listen" : "\(started) started"
       return Event(
-        kind: .interruption, incident: incident,
-        headline: "An interruption while \(started) started")
+        kind: .interruption, incident: incident, headline: "An interruption while \(reason)")
     }
     let present = assessment.incidents.prefix(Self.maxPresent).flatMap { incident in
       let fault = faults.first { fault in fault.root == incident.root }

@@ -39,6 +39,8 @@ struct OutageOnset {
   let services: [ServiceTimeline]
   /// The failures of the other faults that the front had meanwhile.
   private let concurrent: [Burst]
+  /// The failures of the front's other faults and deployments.
+  let neighbors: [Burst]
   /// The best explanation first.
   var lines: [Line] = []
   /// The new lines about long waits, such as slow queries, the earliest first.
@@ -55,10 +57,12 @@ struct OutageOnset {
     _ read: OutagePeriods.LineReader
   ) {
     self.outage = outage
-    concurrent = all.filter { other in
-      outage.isConcurrent && other.isConcurrent && other.front == outage.front
-        && other.failures != outage.failures
-    }.map(\.failures)
+    let others = all.filter { other in
+      other.front == outage.front && other.failures != outage.failures && !other.isOfWaiting
+    }
+    func isConcurrent(_ other: Outage) -> Bool { outage.isConcurrent && other.isConcurrent }
+    concurrent = others.filter(isConcurrent).map(\.failures)
+    neighbors = others.filter { other in !isConcurrent(other) }.map(\.failures)
     // Without times, only the lines of the front's own log can be placed.
     self.services = outage.first == nil ? services.filter { $0.name == outage.front } : services
     var starts: [(service: ServiceTimeline, time: Timestamp)] = []
@@ -70,8 +74,7 @@ struct OutageOnset {
       }
       let own = every.filter { isDuring($0) }
       if let last = own.compactMap(\.last.time).max() { starts.append((service, last)) }
-      let isLooping = own.contains { $0.count >= HealthPolicy.minLoopStarts }
-      if isLooping || endedAtOnset(service, isRestarted: !own.isEmpty) { ended.append(service) }
+      if isLooping(service) || endedAtOnset(service, isRestarted: !own.isEmpty) { ended.append(service) }
     }
     self.outage.restarted = starts.sorted { $0.time < $1.time }.map(\.service.name)
     lines = withoutErrorsOfRepair(newLines(among: all, read)).sorted {
@@ -104,48 +107,6 @@ struct OutageOnset {
     )
   }
 
-  // MARK: Runs
-
-  /// Whether something started at its end, and it took no longer than such a start does.
-  private var isInterruption: Bool {
-    // A server that is stopped logs errors about the sessions that it ends.
-    let hasOwnError = lines.contains { line in
-      let length = line.symptom.last.seconds(since: line.symptom.first) ?? 0
-      return !line.passesOn
-        && (!outage.restarted.contains(line.name) || length > HealthPolicy.sameEvent)
-    }
-    let hasCrash = ended.contains { service in
-      service.container?.pastCrashes.isEmpty == false
-        || service.log.starts >= HealthPolicy.minLoopStarts
-    }
-    guard let first = outage.first, let last = outage.last, !outage.restarted.isEmpty,
-      !hasOwnError, !hasCrash
-    else { return false }
-    // A log that began before the failures shows that no repair has replaced its container.
-    let isFirstRun = outage.restarted.compactMap(service).contains { service in
-      service.log.start?.seconds(since: first) ?? .infinity <= OutagePolicy.lead
-        && service.container?.finished == nil
-    }
-    let age = services.compactMap(\.log.start).min().map(last.seconds(since:)) ?? .infinity
-    return isFirstRun && !followsSuccess && age <= OutagePolicy.maxFirstStart
-      || outage.countsRequests && last.seconds(since: first) <= OutagePolicy.maxInterruption
-  }
-
-  private func isDuring(_ start: Burst) -> Bool {
-    guard let first = outage.first, let time = start.last.time else { return false }
-    return time > first && outage.overlaps(start.first.time, time, within: OutagePolicy.lead)
-  }
-
-  private func endedAtOnset(_ service: ServiceTimeline, isRestarted: Bool) -> Bool {
-    guard let first = outage.first, !service.isFinishedJob else { return false }
-    let onset = -OutagePolicy.lead...OutagePolicy.lag
-    if service.ends.contains(where: { onset.contains($0.seconds(since: first)) }) { return true }
-    // A reload or a single worker logs such a line too, but then the log simply goes on.
-    let isSilent = service.log.end.time?.seconds(since: first) ?? 0 <= OutagePolicy.lag
-    return (isRestarted || isSilent && service.isLogOnly && service.log.ready != nil)
-      && service.stopLine(onset, from: outage.failures.first) != nil
-  }
-
   // MARK: Lines
 
   typealias NewKind = (service: ServiceTimeline, kind: Activity.Kind, burst: Burst)
@@ -168,7 +129,10 @@ struct OutageOnset {
 
   private func newLines(among all: [Outage], _ read: OutagePeriods.LineReader) -> [Line] {
     let found = newKinds(among: all) { _, kind in kind.role.isTrouble }
-    let likeliest = found.sorted { ($1.kind.role, $0.burst.count) > ($0.kind.role, $1.burst.count) }
+    let likeliest = found.sorted { left, right in
+      guard left.kind.role == right.kind.role else { return left.kind.role < right.kind.role }
+      return left.burst.count > right.burst.count
+    }
     return likeliest.prefix(OutagePolicy.maxLines).compactMap { service, kind, burst in
       guard let symptom = read(kind, burst, service.name),
         // A program that starts warns about many things; a proxy warns once of a server that is down.
@@ -193,10 +157,24 @@ struct OutageOnset {
     return lines.filter { line in !line.passesOn || !isLate(line) }
   }
 
-  /// Whether no concurrent fault fits the times of a burst better.
+  /// Whether a burst lies more in another outage than in this one, or as much in a shorter one.
+  private func belongsToNeighbor(_ burst: Burst) -> Bool {
+    let own = burst.sharedSeconds(with: outage.failures)
+    return neighbors.contains { other in
+      let shared = burst.sharedSeconds(with: other)
+      guard shared >= -HealthPolicy.sameAttempt else { return false }
+      guard abs(shared - own) <= HealthPolicy.sameAttempt else { return shared > own }
+      return other.seconds ?? 0 < outage.failures.seconds ?? 0
+    }
+  }
+
+  /// Whether no other fault fits the times of a burst better.
   func isOfThisFault(_ burst: Burst) -> Bool {
+    guard !belongsToNeighbor(burst) else { return false }
+    guard !concurrent.isEmpty else { return true }
+    let isCutOff = services.contains { service in service.activity.isLost(after: burst) }
     func distance(to failures: Burst) -> Double {
-      guard burst.count < HealthPolicy.minRepeats else { return burst.distance(to: failures) }
+      if burst.count >= HealthPolicy.minRepeats, !isCutOff { return burst.distance(to: failures) }
       return abs(burst.first.seconds(since: failures.first) ?? 0)
     }
     return concurrent.allSatisfy { other in distance(to: other) >= distance(to: outage.failures) }
@@ -225,6 +203,10 @@ struct OutageOnset {
   private func isNew(
     _ kind: Activity.Kind, _ burst: Burst, in service: ServiceTimeline, among all: [Outage]
   ) -> Bool {
+    // A warning that came all along is no sign, however few quiet times the log has.
+    let lead = outage.failures.first.seconds(since: burst.first) ?? 0
+    let pace = (burst.seconds ?? 0) / Double(max(1, burst.count - 1))
+    if kind.role != .error, lead > OutagePolicy.lead, pace > OutagePolicy.lag { return false }
     let inOutages = kind.bursts.kept.filter { other in
       other == burst
         || all.contains {

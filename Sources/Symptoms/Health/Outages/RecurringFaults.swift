@@ -8,7 +8,7 @@ struct RecurringFaults {
     let front: String
     let kind: Incident.Kind
     let measure: Outage.Measure
-    /// Empty for a root that did not respond, which its clients report in many ways.
+    /// Only the route for a root that did not respond, which its clients report in many ways.
     let errorWords: Set<String>
   }
 
@@ -46,18 +46,19 @@ struct RecurringFaults {
     }
     return Identity(
       root: incident.root, front: outage.front, kind: outage.kind, measure: outage.measure,
-      errorWords: isUnreachable ? [] : Set(constantWords.map(String.init)))
+      errorWords: isUnreachable ? [outage.route ?? ""] : Set(constantWords.map(String.init)))
   }
 
   private func joined(_ indices: [Int]) -> Outage {
     var whole = periods[indices[0]].outage
     for index in indices.dropFirst() {
       let episode = periods[index].outage
+      let pause = episode.failures.first.seconds(since: whole.failures.last) ?? .infinity
+      if pause > OutagePolicy.lag { whole.episodes += 1 }
       whole.failures.add(episode.failures)
       whole.gaps += episode.gaps
       whole.slowWork = OutagePeriods.joined(whole.slowWork + episode.slowWork)
       whole.services.formUnion(episode.services)
-      whole.episodes += 1
       whole.status = episode.status
       whole.isConcurrent = whole.isConcurrent || episode.isConcurrent
       if episode.route != whole.route { whole.route = nil }

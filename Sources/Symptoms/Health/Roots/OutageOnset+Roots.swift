@@ -202,8 +202,11 @@ extension OutageOnset {
       // A followed pipe also has the lines of the containers before the present one.
       let first = service.activity.log(of: service.name)?.first
       guard let start = first ?? service.log.start, mayCause(service.name) else { return false }
-      return service.name != outage.front && start.seconds(since: last) > -OutagePolicy.lag
-        && service.log.ready != nil
+      let isLost = (service.activity.lostPeriods ?? []).contains { lost in
+        lost.contains(outage.first ?? last)
+      }
+      return service.name != outage.front && service.log.ready != nil
+        && (isLost || start.seconds(since: last) > -OutagePolicy.lag)
     }.map(\.name)
   }
 }

@@ -1,0 +1,46 @@
+import Findings
+
+/// One error that a service logged again and again during an outage.
+struct ErrorSeries {
+  let service: String
+  let words: Set<String>
+  let bursts: [Burst]
+  let span: Burst
+  /// Whether its log was deleted while it came, so that its end is unknown.
+  let isCutOff: Bool
+  /// Whether a proxy logs it, which words one fault in many ways and many faults in one.
+  let isFromProxy: Bool
+
+  static func all(during period: Burst, in services: [ServiceTimeline]) -> [ErrorSeries] {
+    services.prefix(OutagePolicy.maxServices).flatMap { service in
+      service.activity.errors.all.compactMap { group -> ErrorSeries? in
+        let bursts = group.bursts.kept.filter { burst in burst.sharedSeconds(with: period) >= 0 }
+        guard !group.key.isWarning, let span = Burst(spanning: bursts),
+          span.count >= HealthPolicy.minRepeats
+        else { return nil }
+        return ErrorSeries(
+          service: service.name, words: WorkSign.words(in: group.error.message), bursts: bursts,
+          span: span, isCutOff: service.activity.isLost(after: span), isFromProxy: service.isProxy)
+      }
+    }
+  }
+
+  /// Whether it began and ended with some failures, and came with most of them.
+  func accompanies(_ work: [FailedWork]) -> Bool {
+    let seen = work.filter { share in
+      !isCutOff || share.failures.first.seconds(since: span.last) ?? 0 <= HealthPolicy.sameEvent
+    }
+    guard let failures = seen.span else { return false }
+    return span.distance(to: failures) <= failures.tolerance && 2 * span.count >= failures.count
+  }
+}
+
+extension Activity {
+  /// Whether the lines that would have continued a burst are lost.
+  func isLost(after burst: Burst) -> Bool {
+    guard let end = burst.last.time else { return false }
+    return (lostPeriods ?? []).contains { lost in
+      (0...burst.tolerance).contains(lost.lowerBound.seconds(since: end))
+    }
+  }
+}

@@ -1,0 +1,65 @@
+import Findings
+
+/// What the ends and starts of runs say about an outage.
+extension OutageOnset {
+  /// Whether something started at its end, and it took no longer than such a start does.
+  var isInterruption: Bool {
+    guard let first = outage.first, let last = outage.last, !hasOwnError,
+      !ended.contains(where: hasCrashed)
+    else { return false }
+    let isBrief = outage.countsRequests && last.seconds(since: first) <= OutagePolicy.maxInterruption
+    guard !outage.restarted.isEmpty else { return isBrief && isRefusedByReplacedServer }
+    // A log that began before the failures shows that no repair has replaced its container.
+    let isFirstRun = outage.restarted.compactMap(service).contains { service in
+      service.log.start?.seconds(since: first) ?? .infinity <= OutagePolicy.lead
+        && service.container?.finished == nil
+    }
+    let age = services.compactMap(\.log.start).min().map(last.seconds(since:)) ?? .infinity
+    return isBrief || isFirstRun && !followsSuccess && age <= OutagePolicy.maxFirstStart
+  }
+
+  /// A server that is stopped logs errors about the sessions that it ends, which do not count.
+  private var hasOwnError: Bool {
+    lines.contains { line in
+      let length = line.symptom.last.seconds(since: line.symptom.first) ?? 0
+      let isAboutClients = line.isAside || line.blamesClient && length <= HealthPolicy.sameEvent
+      return !line.passesOn && !isAboutClients && mayCause(line.name)
+        && (!outage.restarted.contains(line.name) || length > HealthPolicy.sameEvent)
+    }
+  }
+
+  private func hasCrashed(_ service: ServiceTimeline) -> Bool {
+    let ends = (service.container?.pastCrashes ?? []).map(\.end)
+    let crashed = ends.contains { end in outage.overlaps(end, nil, within: OutagePolicy.lead) }
+    return mayCause(service.name) && (crashed || isLooping(service))
+  }
+
+  /// Whether a server did not listen whose start at that time would be lost with its log.
+  private var isRefusedByReplacedServer: Bool {
+    !unlogged.isEmpty && lines.contains { line in line.symptom.failureClass == .connectionRefused }
+  }
+
+  func isLooping(_ service: ServiceTimeline) -> Bool {
+    service.starts.contains { start in start.count >= HealthPolicy.minLoopStarts && isDuring(start) }
+  }
+
+  func isDuring(_ start: Burst) -> Bool {
+    guard let first = outage.first, let time = start.last.time else { return false }
+    return time > first && outage.overlaps(start.first.time, time, within: OutagePolicy.lead)
+  }
+
+  func endedAtOnset(_ service: ServiceTimeline, isRestarted: Bool) -> Bool {
+    guard let first = outage.first, !service.isFinishedJob else { return false }
+    // An end before the last failure of another outage belongs to that one.
+    let pauses = neighbors.compactMap { other in outage.failures.first.seconds(since: other.last) }
+    let lead = pauses.filter { pause in pause >= 0 }.reduce(OutagePolicy.lead, min)
+    let onset = -lead...OutagePolicy.lag
+    if service.ends.contains(where: { end in onset.contains(end.seconds(since: first)) }) {
+      return true
+    }
+    // A reload or a single worker logs such a line too, but then the log simply goes on.
+    let isSilent = service.log.end.time?.seconds(since: first) ?? 0 <= OutagePolicy.lag
+    return (isRestarted || isSilent && service.isLogOnly && service.log.ready != nil)
+      && service.stopLine(onset, from: outage.failures.first) != nil
+  }
+}
