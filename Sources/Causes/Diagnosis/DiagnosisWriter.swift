@@ -31,7 +31,11 @@ struct DiagnosisWriter {
     let accepted = result.causes.filter(\.isAccepted)
     let past = matches.flatMap(\.past).filter { past in !accepted.contains { $0.id == past.id } }
       .distinct(by: \.id).sorted { $0.last?.nanoseconds ?? 0 > $1.last?.nanoseconds ?? 0 }
-    let supported = (past + accepted).map(\.id).distinct().compactMap(library.cause)
+    let deleted = Set(base.deletedFindings.map(\.id))
+    let ofDeletedLogs = library.causes.filter { cause in
+      !deleted.isEmpty && cause.evidence.contains { sign in deleted.contains(sign.finding) }
+    }
+    let supported = ((past + accepted).map(\.id) + ofDeletedLogs.map(\.id)).distinct().compactMap(library.cause)
     result.recovered = PeriodCauses(base: base, library: library, supported: supported)
       .incidents(besides: past)
     // During a repair, settings and nodes are not yet as they will be.

@@ -24,6 +24,8 @@ package struct EvidenceBase: Sendable {
   package var hasWholeLogs = true
   /// What is failing now, and where each fault begins.
   package var health = StackHealth()
+  /// What signatures found in the logs of containers that are gone; it explains only the past.
+  package var deletedFindings: [Finding] = []
   /// Those of `findings` that are over.
   package var ended = FindingSet()
   /// Those of `findings` that may support the cause of an incident, and prove no fault alone.

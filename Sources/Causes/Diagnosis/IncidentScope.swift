@@ -54,7 +54,9 @@ struct IncidentScope {
   /// The evidence of an incident that is over, as it was in that period.
   init(past incident: Incident, _ whole: EvidenceBase) {
     var base = whole
-    base.findings = FindingSet(whole.findings.all.filter { $0.mayBelong(to: incident) })
+    let all = whole.findings.all + whole.deletedFindings
+    base.findings = FindingSet(all.filter { finding in finding.mayBelong(to: incident) })
+    for finding in whole.deletedFindings { base.products[finding.family, default: []] += [] }
     base.ended = FindingSet()
     (self.incident, self.base, isMain, members, isOver) = (incident, base, false, [], true)
   }

@@ -15,7 +15,7 @@ struct PeriodCauses {
   func incidents(besides ended: [FoundCause]) -> [Incident] {
     // A bare series of errors says less than a cause that has ended.
     let incidents = base.health.past.filter { incident in
-      incident.outage != nil || incident.kind == .down || ended.allSatisfy(\.isAboutStop)
+      incident.outage != nil || incident.kind == .down || incident.sighting != nil || ended.allSatisfy(\.isAboutStop)
     }
     let told = incidents.map(base.withCollections).map(withCause).filter { incident in
       !ended.contains { explains($0, incident) }

@@ -66,8 +66,18 @@ package struct Incident: Equatable, Sendable {
   package var cause: Cause = Cause("", "")
   /// A sentence on the repair, change or restart with which it ended; nil if none is known.
   package var ending: String?
-  /// What an earlier report saw of it, where that is more than the logs still show.
-  @Indirect package var record: IncidentRecord?
+  /// What the files and the containers showed while it went on.
+  @Indirect package var sighting: Sighting?
+  /// Whether logs or events show its start and its end; otherwise it was only seen in its period.
+  package var isPeriodExact: Bool = true
+
+  /// Whether its period overlaps another, as far as the clocks of two logs can tell.
+  package func overlaps(_ start: Timestamp?, _ end: Timestamp?) -> Bool {
+    guard let first = since ?? until, let start = start ?? end else { return false }
+    let tolerance = outage == nil ? Sighting.tolerance : 1
+    return start.seconds(since: until ?? start) <= tolerance
+      && first.seconds(since: end ?? start) <= tolerance
+  }
 
   /// The root, the services that follow it, and those whose work shows the incident.
   package var services: Set<String> { Set([root] + affected).union(outage?.services ?? []) }

@@ -13,6 +13,8 @@ package struct LinesAround: Hashable, Sendable, Codable {
   }
 
   package var before: [Line]
+  /// The line itself as it was logged; the text of its evidence may be only the error in it.
+  package var marked: String?
   package var after: [Line] = []
 
   package init(before: [Line]) {

@@ -19,9 +19,9 @@ package struct StackEvidence {
   @Indirect package var writtenProject: ComposeProject?
   @Indirect package var workspace: Workspace?
   package var site: Site = Site()
-  /// The incidents that earlier reports have seen, the oldest first.
-  package var history: [IncidentRecord] = []
-  /// Whether the user has chosen those by their time, so that old ones are told in full too.
+  /// What earlier looks at the running stack have kept.
+  package var history: StackHistory = StackHistory()
+  /// Whether the user has chosen that by its time, so that old incidents are told in full too.
   package var isHistorySelected: Bool = false
   /// What stands in for the project at a site without files.
   @Indirect package var described: DescribedProject?

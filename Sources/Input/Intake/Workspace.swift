@@ -146,7 +146,7 @@ package struct Workspace: Codable, Equatable, Sendable {
   package var portHolders: [String: Holder] = [:]
   package var nameHolders: [String: Holder] = [:]
   package var difference: Difference?
-  /// The incidents that earlier reports on the running stack have seen.
+  /// The past incidents, in a bundle of a version without `history.json`.
   package var history: [IncidentRecord]?
   /// Nil in a bundle of an earlier version.
   package var site: Site?

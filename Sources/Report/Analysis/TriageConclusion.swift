@@ -38,7 +38,9 @@ package struct TriageConclusion {
     // 1: What is failing now?
     let states = ServiceStates(timelines.timelines, now: timelines.now, periods: timelines.periods)
     // 2: Where does it begin?
-    let health = StackHealth(states)
+    var health = StackHealth(states)
+    let earlier = stack.deleted.faults(beside: timelines.timelines, health, knowledge.logAnalyzer, ignored: stack.ignored)
+    health.add(earlier.filter { fault in !stack.deleted.isOld(fault.incident) })
     // 3: Why?
     let assessed = findings(of: stack, timelines, health)
     let base = evidenceBase(of: stack, assessed, novelty)
@@ -56,6 +58,7 @@ package struct TriageConclusion {
       OperatingCauses(stack: observed).openQuestion(in: causes.diagnosis) ?? advice.nextCheck
 
     var report = report(of: stack, assessed, causes, advice, observed)
+    report.olderIncidents = earlier.map(\.incident).filter(stack.deleted.isOld)
     PastIncidents(stack).complete(&report)
     report.novelty = novelty?.summary
     if let selection = evidence.selection { report.restrict(to: selection) }
@@ -150,6 +153,7 @@ package struct TriageConclusion {
       runningSettings: engine.inspections.isEmpty
         ? nil : StackSettings.running(engine.inspections.values))
     outcome.secrets = pass.secrets.all
+    outcome.logsToKeep = stack.logsToKeep(assessed.health)
     (outcome.ended, outcome.projectFolders) = (assessed.ended, knowledge.projectFolders)
     return outcome
   }

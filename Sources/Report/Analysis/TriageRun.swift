@@ -47,6 +47,8 @@ package struct TriageRun {
     var error: AnalysisError?
     package var logs: [ServiceLog] = []
     package var activities: [String: Activity] = [:]
+    /// What the history would keep of each container, not yet redacted.
+    package var logsToKeep: [KeptLog] = []
     /// The secrets that the logs label, also in lines that the report does not quote.
     package var secrets: [LoggedSecrets.Secret] = []
     /// The resolved findings.

@@ -125,21 +125,12 @@ private final class ReportRedaction {
     update(&change.lines) { hide(&$0.text) }
   }
 
-  private func redact(_ record: inout IncidentRecord) {
-    hide(&record.explanation.headline)
-    update(&record.explanation.line, hide)
-    hide(&record.explanation.place)
-    update(&record.explanation.change, redact)
-    hide(&record.size)
-    hide(&record.route)
-    hide(&record.repair)
-    hide(&record.ending)
-    update(&record.errors) { group in
-      hide(&group.sample)
-      redact(&group.error)
-      hide(&group.work)
-      update(&group.code, redact)
-    }
+  private func redact(_ sighting: inout Sighting) {
+    update(&sighting.line, hide)
+    hide(&sighting.place)
+    update(&sighting.change, redact)
+    update(&sighting.fact) { fact in hide(&fact.text) }
+    update(&sighting.statedSize) { size in hide(&size) }
   }
 
   private func redact(_ place: inout Place) {
@@ -191,6 +182,7 @@ private final class ReportRedaction {
     update(&sample.around) { around in
       hide(&around.before)
       hide(&around.after)
+      hide(&around.marked)
     }
   }
 
@@ -261,7 +253,7 @@ private final class ReportRedaction {
     hide(&incident.cause.text)
     hide(&incident.collections)
     hide(&incident.ending)
-    update(&incident.record, redact)
+    update(&incident.sighting, redact)
     update(&incident.outage, redact)
   }
 

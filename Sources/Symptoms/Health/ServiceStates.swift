@@ -59,7 +59,7 @@ package struct ServiceStates {
     return notes
   }
 
-  private static func facts(of timeline: ServiceTimeline, in activity: StackActivity)
+  static func facts(of timeline: ServiceTimeline, in activity: StackActivity)
     -> ServiceFacts
   {
     let hasCrashed = activity.crashed.contains(timeline.name)

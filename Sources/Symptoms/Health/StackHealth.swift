@@ -38,8 +38,32 @@ package struct StackHealth: Equatable, Sendable {
       }
     }
     apply(RootSearch(states.troubled, in: open))
-    let recovered = statuses.filter { $0.state == .recovered }
+    // A service that has got over its crashes may have another fault now, such as damaged data.
+    let recovered = statuses.filter { status in
+      guard let service = services[status.name], status.state.isTrouble else { return status.state == .recovered }
+      return !service.isDown && service.pastTrouble?.kind == .down
+    }
     past += recovered.compactMap { services[$0.name]?.pastTrouble }.filter { !hasPeriod($0) }
+  }
+
+  /// Adds the faults of containers that are gone, unless a period tells them.
+  package mutating func add(_ faults: [EarlierFault]) {
+    for fault in faults.filter({ fault in !fault.mayBeBlocked }) + faults.filter(\.mayBeBlocked) {
+      guard !(past + incidents + interruptions).contains(where: fault.isTold) else { continue }
+      var incident = fault.incident
+      // The engine's events may know the same crashes, and later ones.
+      let same = past.firstIndex { other in
+        other.root == incident.root && other.outage == nil && other.sighting == nil
+          && other.overlaps(incident.since, incident.until)
+      }
+      if let same, let end = past[same].until, let limit = fault.latestEnd ?? incident.until {
+        if end.seconds(since: limit) <= HealthPolicy.shutdownPeriod {
+          incident.until = max(end, incident.until ?? end)
+          past.remove(at: same)
+        }
+      }
+      past.append(incident)
+    }
   }
 
   /// The periods of all incidents and interruptions.

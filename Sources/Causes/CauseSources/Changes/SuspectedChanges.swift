@@ -91,3 +91,8 @@ extension SuspectedChanges.Suspect {
     return shown
   }
 }
+
+extension FoundCause {
+  /// Whether it says only that the failure followed a change.
+  package var isMereChange: Bool { id == ComposeState.changed.rawValue }
+}

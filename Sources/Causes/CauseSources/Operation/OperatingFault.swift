@@ -1,5 +1,5 @@
 import Basics
-import Diagnosis
+package import Diagnosis
 package import Docker
 import Findings
 
@@ -55,4 +55,9 @@ extension Int {
   var duration: String {
     self < 120 ? "\(self) s" : self < 7200 ? "\(self / 60) min" : (self / 3600).counting("hour")
   }
+}
+
+extension FoundCause {
+  /// Whether a reading of a running container shows it.
+  package var isMeasured: Bool { supporting.contains { id in OperatingFault(rawValue: id) != nil } }
 }

@@ -6,13 +6,13 @@ package struct Activity: Equatable, Sendable, Codable {
   /// The records, requests and errors by interval of time; empty for a log without times.
   package var intervals: IntervalCounts = IntervalCounts()
   /// The requests with a server error, on any route.
-  package private(set) var failures = Bursts()
+  package internal(set) var failures = Bursts()
   /// The same by time, route and status; nil for none, and in what earlier releases stored.
-  package private(set) var failureCells: FailureCells?
+  package internal(set) var failureCells: FailureCells?
   /// The times whose lines were deleted or forgotten, so that their silence means nothing; nil for none.
   package var lostPeriods: [ClosedRange<Timestamp>]?
   /// The requests with any other status.
-  package private(set) var answered: Int = 0
+  package internal(set) var answered: Int = 0
   /// The work that has succeeded, without probes; nil for none, and in what earlier releases stored.
   package private(set) var served: Int?
   package private(set) var servedSpread: RequestSpread?
@@ -29,7 +29,7 @@ package struct Activity: Equatable, Sendable, Codable {
   var extent = Extent()
   private var routeTable = KindTable<Route>()
   /// Nil without errors, and in what earlier releases stored.
-  private var errorGroups: ErrorGroups?
+  var errorGroups: ErrorGroups?
   /// Nil without any, and in what earlier releases stored.
   private var other: OtherWork?
 

@@ -144,6 +144,14 @@ package struct Bursts: Equatable, Sendable, Codable {
     }
   }
 
+  /// The kept bursts that ended before a time.
+  func part(before time: Timestamp) -> Bursts {
+    var part = Bursts()
+    part.kept = kept.filter { burst in burst.last.time ?? time < time }
+    part.count = part.kept.map(\.count).reduce(0, +)
+    return part
+  }
+
   /// The last burst, if it came after all of so many successes.
   func last(after successes: Int) -> Burst? {
     kept.last.flatMap { $0.last.successes == successes ? $0 : nil }
@@ -205,5 +213,5 @@ package struct Bursts: Equatable, Sendable, Codable {
 
 extension Int {
   /// Whether a count of a stored part is small enough that sums of such counts cannot overflow.
-  var isPlausibleCount: Bool { (0..<1 << 40).contains(self) }
+  package var isPlausibleCount: Bool { (0..<1 << 40).contains(self) }
 }

@@ -11,6 +11,12 @@ package struct ErrorGroup: Equatable, Sendable, Codable {
       (self.hash, self.isWarning, self.family) = (hash, isWarning, family)
     }
 
+    /// A key with a given `id`; the factor is the inverse of the one below.
+    package init(id: String) {
+      let topBits = UInt64(id.dropFirst(), radix: 16) ?? 0
+      self.init(hash: (topBits << 36) &* 0xF1DE_83E1_9937_733D, isWarning: id.hasPrefix("w"))
+    }
+
     /// The name by which `view --where errorGroup=ID` finds the records.
     package var id: String {
       (isWarning ? "w" : "e") + String((hash &* 0x9E37_79B9_7F4A_7C15) >> 36, radix: 16)
@@ -23,7 +29,7 @@ package struct ErrorGroup: Equatable, Sendable, Codable {
   package fileprivate(set) var sample: Evidence
   /// Whether a rule knows that record, and not as trouble.
   package let isHarmless: Bool
-  package fileprivate(set) var bursts: Bursts = Bursts()
+  package internal(set) var bursts: Bursts = Bursts()
 
   package init(_ key: Key, _ error: LoggedError, sample: Evidence, isHarmless: Bool = false) {
     self.key = key
@@ -52,6 +58,8 @@ package struct ErrorGroups: Equatable, Sendable, Codable {
   private static let manyMembers = 16
 
   package init() {}
+
+  init(_ groups: [ErrorGroup]) { all = groups }
 
   /// Counts a record; `new` is called only for the first of its group.
   package mutating func add(_ key: ErrorGroup.Key, at place: Occurrence, new: () -> ErrorGroup) {

@@ -49,6 +49,12 @@ package struct FailureCells: Sendable {
     makeRoom()
   }
 
+  func part(before time: Timestamp) -> FailureCells {
+    var part = self
+    part.table = table.filter { _, cell in cell.failures.last.time ?? time < time }
+    return part
+  }
+
   private mutating func insert(_ cell: Cell) {
     guard let time = cell.failures.first.time else { return }
     let key = Key(interval: time.index(ofLength: seconds), route: cell.route, status: cell.status)

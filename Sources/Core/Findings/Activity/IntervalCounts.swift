@@ -105,6 +105,13 @@ package struct IntervalCounts: Equatable, Sendable {
     return earlier.sum()
   }
 
+  /// The intervals that end before a time.
+  func part(before time: Timestamp) -> IntervalCounts {
+    var part = self
+    part.all.removeAll { interval in interval.index >= time.index(ofLength: length) }
+    return part
+  }
+
   /// The counts in intervals of at least this length.
   package func widened(to seconds: Int64) -> IntervalCounts {
     var result = self

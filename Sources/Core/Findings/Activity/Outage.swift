@@ -63,6 +63,8 @@ package struct Outage: Equatable, Sendable {
   package var isRouteUntried: Bool = false
   /// Whether the log of the front begins within it, so that it may be older and larger.
   package var isCut: Bool = false
+  /// Whether that log was deleted after a look within it, so that it may be longer and larger.
+  package var isEndLost: Bool = false
   /// The services whose work shows it.
   package var services: Set<String>
   /// The line that shows the cause, and the service that logged it.

@@ -1,3 +1,4 @@
+import Failures
 import Findings
 import Analysis
 import ComposeFile
@@ -68,11 +69,12 @@ extension SupportBundle {
     Member(name: Workspace.name, bytes: workspace.json, content: .kind(.workspace))
   }
 
-  /// The remembered incidents of the collected services and period; nil without any.
-  var history: [IncidentRecord]? {
-    let start = since.flatMap(TimeBound.init)?.time(end: .systemTime)
-    let all = IncidentHistory(of: inspections, source.environment)?.records ?? []
-    let chosen = all.filter { record in record.overlaps(start, nil) }
-    return chosen.isEmpty ? nil : chosen
+  /// The member with the history of the collected services and period, given their logs by container.
+  func historyMembers(logs: [String: [UInt8]] = [:]) -> [Member] {
+    let starts = since == nil ? logs.compactMapValues { log in StampedLog.time(of: log[...]) } : [:]
+    var history = HistoryKeeper(of: inspections, source.environment).history(logStarts: starts)
+    history.select(since: since.flatMap(TimeBound.init)?.time(end: .systemTime)) { _ in true }
+    guard !history.isEmpty else { return [] }
+    return [Member(name: StackHistory.name, bytes: history.json, content: .kind(.workspace))]
   }
 }

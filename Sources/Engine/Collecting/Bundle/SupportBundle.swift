@@ -129,9 +129,8 @@ package struct SupportBundle {
       parts.insert(Member(name: "ps.jsonl", bytes: list, content: .kind(.containerList)), at: 0)
     }
     workspace.site = evidence.site
-    workspace.history = history
     if isForViewing {
-      if workspace.history != nil { parts.append(Self.member(workspace)) }
+      parts += historyMembers()
       viewed = ViewedStack(
         chosen, inspections, evidence, engine, source, folder: folder(at: evidence.site))
     }
@@ -202,7 +201,7 @@ package struct SupportBundle {
       program: source.program, inspections: inspections, logins: logins, since: since,
       limit: logLimit, knowledge: knowledge, progress: progress)
     let logs = Background { reader.members(of: chosen) }
-    let engineMembers = engine.read(adding: EventHistory(inspections, source.environment))
+    let engineMembers = engine.read(for: inspections, source.environment)
     let host = HostFacts.read(of: engine.info, at: EngineLocation(environment: source.environment))
     let files = ProjectMembers.all(
       of: evidence, folder: self.folder(at: evidence.site), logs: logs.value.map(\.bytes))
@@ -224,7 +223,7 @@ package struct SupportBundle {
       workspace, local, listed: listed, logs: texts, isLocal: host != nil
     ).filter { member in !files.contains { file in file.name == member.name } }
     let checks = Self.members(of: measured.map(written.value.withUnreadMounts))
-    let allLogs = logs.value + written.value.members
+    let allLogs = logs.value + written.value.members + historyMembers(logs: texts)
     return Array(
       [checks, files, engineMembers, responses, allLogs, [Self.member(host)], folder].joined())
   }

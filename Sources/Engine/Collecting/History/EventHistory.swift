@@ -13,7 +13,7 @@ import Redaction
 struct EventHistory {
   private typealias Entry = (line: String, event: ContainerEvent)
 
-  private let store: HistoryStore
+  private let environment: [String: String]
   private let containers: [ContainerInspection]
   /// Earlier releases kept one file for each container here; those move into the store.
   private let formerFolder: String
@@ -25,10 +25,10 @@ struct EventHistory {
 
   /// Nil if nothing is to be remembered.
   init?(_ containers: [ContainerInspection], _ environment: [String: String]) {
-    guard let store = HistoryStore(environment), let state = StateFolder.path(environment) else {
+    guard MemoryStore.active(environment) != nil, let state = StateFolder.path(environment) else {
       return nil
     }
-    self.store = store
+    self.environment = environment
     self.containers = containers
     formerFolder = state + "/events"
   }
@@ -50,8 +50,9 @@ struct EventHistory {
     let present = Dictionary(grouping: Self.entries(lines), by: \.event.container)
     var restored: [String: [Entry]] = [:]
     var moved: Set<String> = []
-    for (owner, own) in Dictionary(grouping: containers, by: StoredHistory.Owner.init) {
-      let stored = store.read(owner)?.events ?? [:]
+    for (owner, own) in Dictionary(grouping: containers, by: HistoryIndex.Owner.init) {
+      guard let store = HistoryStore(of: owner, environment) else { continue }
+      let stored = store.index()?.events ?? [:]
       var kept: [String: [String]] = [:]
       for id in own.map(\.id) {
         let known = present[id] ?? []
@@ -61,7 +62,7 @@ struct EventHistory {
         restored[id] = forgotten
         kept[id] = Self.finishedRuns(in: forgotten + known)
       }
-      let isStored = store.update(owner, now: now) { history in
+      let isStored = store.update(now: now) { history in
         history.events = history.events.filter { _, lines in
           !Self.recentEntries(Array(lines.suffix(1).joined().utf8), before: now, now: now).isEmpty
         }

@@ -1,5 +1,6 @@
 import Docker
 import Intake
+import JSON
 import Live
 
 /// The members of a bundle that describe the engine and its events; they are read in the background.
@@ -39,15 +40,29 @@ struct EngineMembers {
   /// Waits for the engine's settings alone.
   var info: EngineInfo { EngineInfo(json: infoMember.value.bytes) }
 
-  /// Waits for the responses.
-  func read(adding history: EventHistory?) -> [SupportBundle.Member] {
+  /// Leaves out the events of a project of the same name that was started from another folder.
+  static func events(_ lines: [UInt8], inFoldersOf containers: [ContainerInspection]) -> [UInt8] {
+    let owners = Dictionary(grouping: containers.map(HistoryIndex.Owner.init), by: \.name)
+    return lines.split(separator: 0x0A).filter { line in
+      guard let labels = JSONValue(line)?["Actor"]["Attributes"],
+        let folder = labels[HistoryIndex.Owner.folderLabel].string,
+        let namesakes = labels["com.docker.compose.project"].string.flatMap({ name in owners[name] })
+      else { return true }
+      return namesakes.contains { owner in owner.folder ?? folder == folder }
+    }.flatMap { line in line + [0x0A] }
+  }
+
+  /// Waits for the responses, and adds the events of some containers that the engine has forgotten.
+  func read(for containers: [ContainerInspection], _ environment: [String: String]) -> [SupportBundle.Member] {
     let (info, name) = (self.info, "engine-version.json")
     let version =
       info.version.map { SupportBundle.Member(name: name, bytes: Array("\($0)\n".utf8)) }
       ?? Self.member(name, .version, program)
     var events = self.events?.value
-    if let history, !hasStartTime, let listed = events?.bytes {
-      events?.bytes = history.completing(listed)
+    if let listed = events?.bytes {
+      let own = Self.events(listed, inFoldersOf: containers)
+      let history = hasStartTime ? nil : EventHistory(containers, environment)
+      events?.bytes = history?.completing(own) ?? own
     }
     return [events, infoMember.value, version].compactMap { $0 }
   }

@@ -46,7 +46,7 @@ struct ViewedStack {
     } else {
       formerTexts = []
     }
-    let events = engine.read(adding: EventHistory(containers, source.environment))
+    let events = engine.read(for: containers, source.environment)
     logFiles = written.value
     members = files + events + logs + logFiles.members
   }

@@ -1,4 +1,5 @@
 import Analysis
+import CauseSources
 import Diagnosis
 import Findings
 import Redaction
@@ -66,12 +67,11 @@ struct ShownFaults {
   }
 
   private func note(on entry: Entry, beside assessment: Assessment) -> String? {
-    let recalled = assessment.recovered.compactMap(\.record).filter { record in
-      record.overlaps(entry.time, entry.time)
+    let isRecalled = assessment.recovered.contains { incident in
+      incident.sighting != nil && entry.roots.contains(incident.root)
+        && incident.overlaps(entry.time.adding(seconds: -Int64(Self.maxDelay)), entry.time)
     }
-    guard !recalled.contains(where: { record in entry.roots.contains(record.root) }) else {
-      return nil
-    }
+    guard !isRecalled else { return nil }
     let told = assessment.recovered.filter {
       $0.outage?.overlaps(entry.time, nil, within: Self.maxDelay) == true
     }

@@ -87,7 +87,3 @@ struct FullAnalyses {
   }
 }
 
-extension FoundCause {
-  /// Whether a reading of a running container shows it.
-  var isMeasured: Bool { supporting.contains { OperatingFault(rawValue: $0) != nil } }
-}

@@ -15,8 +15,8 @@ extension WatchSession {
   private static let keepEvery: Duration = .seconds(15)
 
   /// Nil for piped lines, whose containers are not known.
-  var incidentHistory: IncidentHistory? {
-    options.readsInput ? nil : IncidentHistory(of: stack.inspections, source.environment)
+  var historyKeeper: HistoryKeeper? {
+    options.readsInput ? nil : HistoryKeeper(of: stack.inspections, source.environment)
   }
 
   func keepIncidentsIfDue() {
@@ -29,7 +29,7 @@ extension WatchSession {
     keepIncidents()
   }
 
-  /// Stores the present faults; a report, which knows the history, later sees how they ended.
+  /// Stores the evidence of the present faults; a report, which knows the history, later sees how they ended.
   func keepIncidents() {
     guard var outcome = present?.outcome, outcome.report.assessment.verdict == .faulty else {
       return
@@ -45,6 +45,6 @@ extension WatchSession {
       for bytes in files { redactor.learn(bytes) }
       for secret in earlier.values { redactor.learn(secret: secret) }
     }
-    _ = incidentHistory?.keep(reading)
+    _ = historyKeeper?.keep(reading)
   }
 }

@@ -232,7 +232,7 @@ package final class WatchSession {
   var reportWithHistory: TriageReport? {
     guard let present else { return nil }
     var evidence = evidence
-    evidence.history = incidentHistory?.records ?? []
+    evidence.history = historyKeeper?.history() ?? StackHistory()
     guard !evidence.history.isEmpty else { return present.outcome.report }
     var pass = logs.pass
     let cuts = markCutLogs(in: &pass)

@@ -20,7 +20,7 @@ package enum EvidenceKind: Equatable, Sendable {
   case apiResponse
   /// The results of the checks of a running stack, as `collect` saves them.
   case checks
-  /// What `collect` saw in the project folder.
+  /// What `collect` saw in the project folder, and what the history had kept.
   case workspace
   /// Not evidence by itself; compose checks may still look into it.
   case other(why: String)
@@ -150,7 +150,7 @@ package enum EvidenceKind: Equatable, Sendable {
     let start = text.drop { $0.isWhitespace || $0 == "\u{FEFF}" }.prefix(200)
     guard start.first == "{" else { return nil }
     if ChecksFile.begins(String(start)) { return .checks }
-    if Workspace.begins(start) { return .workspace }
+    if Workspace.begins(start) || StackHistory.begins(start) { return .workspace }
     let isOwn = ["\"schema\": \"logtriage.", "\"schema\":\"logtriage."].contains(
       where: start.contains)
     return isOwn ? .other(why: "a report of logtriage: name the logs that it was made of") : nil

@@ -52,8 +52,7 @@ package struct EvidenceReader {
       }
     }
     evidence.workspace = workspace
-    evidence.history = (evidence.workspace?.history ?? []).suffix(IncidentRecord.maxCount).filter(
-      \.isPlausible)
+    evidence.history = history(&evidence.notices) ?? StackHistory(evidence.workspace?.history ?? [])
     evidence.inputs += intake.files(.workspace).map { used($0, $0.entry.size) }
     let labels = ProjectLabels(engine.inspections.values, planned: evidence.workspace?.planned)
     evidence.writtenProject = writtenProject(labels, &evidence.inputs, &evidence.notices)
@@ -74,10 +73,20 @@ package struct EvidenceReader {
 
   /// What was seen in the project folder; nil beside the bundles of several projects.
   private var workspace: Workspace? {
-    let files = intake.files(.workspace)
+    let files = intake.files(.workspace).filter { file in file.path.lastPathPart != StackHistory.name }
     guard files.count == 1, let bytes = try? files[0].contents(limit: Self.maxFileBytes).bytes
     else { return nil }
     return Workspace(json: bytes)
+  }
+
+  /// What earlier looks have kept; nil without that file, and beside the bundles of several projects.
+  private func history(_ notices: inout [String]) -> StackHistory? {
+    let files = intake.files(.workspace).filter { file in file.path.lastPathPart == StackHistory.name }
+    guard files.count == 1 else { return nil }
+    let bytes = try? files[0].contents(limit: Self.maxFileBytes).bytes
+    if let history = bytes.flatMap(StackHistory.init(json:)) { return history }
+    notices.append("\(files[0].path) is damaged, so earlier incidents may be missing; collect the bundle again")
+    return nil
   }
 
   /// The files that hold saved API responses; that of a readiness request is empty.

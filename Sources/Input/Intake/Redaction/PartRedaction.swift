@@ -1,5 +1,5 @@
 import JSON
-import Redaction
+package import Redaction
 
 /// Redacts every string in a part file's JSON, except the names and paths used for merging.
 ///
@@ -11,6 +11,8 @@ package struct PartRedaction {
     intake?.learn(into: &redactor)
     for part in parts { redactor.learn(logged: part.secrets.all) }
   }
+
+  package init(_ redactor: Redactor) { self.redactor = redactor }
 
   /// Returns the redacted JSON; a first pass learns passwords that other strings repeat unlabelled.
   package mutating func redacted(_ json: [UInt8]) -> [UInt8] {

@@ -5,13 +5,11 @@ extension StackEvidence {
   /// The seconds by which the end of a period may precede the present, and still mean the present.
   private static let slack = 5.0
 
-  /// Drops the remembered incidents that a filter leaves out; `--grep` asks about lines alone.
+  /// Drops the history that a filter leaves out; `--grep` asks about lines alone.
   package mutating func selectHistory(by chosen: ChosenLogs) {
     isHistorySelected = chosen.selection.hasTimes
-    history = history.filter { record in
-      chosen.selection.words.isEmpty && chosen.isWanted(record.root)
-        && chosen.since ?? record.last <= record.last
-        && record.first <= chosen.until ?? record.first
+    history.select(since: chosen.since, until: chosen.until) { service in
+      chosen.selection.words.isEmpty && chosen.isWanted(service)
     }
   }
 

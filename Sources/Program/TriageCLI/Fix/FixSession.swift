@@ -43,16 +43,13 @@ final class FixSession: RepairUser {
 
   func apply(_ diagnosis: FixDiagnosis, timeout: Double?) throws(FixFailure) -> RepairResult {
     let site = try LocalRepairSite(diagnosis, source, commandContext, user: self, timeout: timeout)
-    let history = IncidentHistory(of: diagnosis.containers, commandContext.environment)
-    let openRoots = history?.records.filter { record in record.ending == nil }.map(\.root) ?? []
     let engine = RepairEngine(
       diagnosis, site: site, user: self, journal: FixJournal(commandContext.environment),
       timeout: timeout, command: source.commandLine
     )
     engine.proposer = proposer
     let result = engine.run()
-    // A repair does not depend on its entry in the history.
-    _ = history?.note(repairs: result.repairs.filter { repair in openRoots.contains(repair.root) })
+    HistoryKeeper(of: diagnosis.containers, commandContext.environment).note(repairs: result.repairs)
     return result
   }
 

@@ -1,6 +1,7 @@
 import Basics
-package import Docker
+import Docker
 import Findings
+import Health
 import Intake
 import ReportModel
 
@@ -13,22 +14,34 @@ struct IncidentEndings {
 
   /// One sentence; nil if nothing is known to have happened at its end.
   func ending(of incident: Incident, _ activity: ActivityTable) -> String? {
-    let record = incident.record
-    if let repair = record?.repair { return "logtriage fix: \(repair)" }
-    if let known = record?.ending { return known.isEmpty ? nil : known }
-    if let replaced = record.flatMap(creationOfFailingSuccessor) {
+    if let known = storedEnding(of: incident) { return known }
+    if let replaced = creationOfFailingSuccessor(incident) {
       return "\(incident.root) was recreated at \(clock(replaced, in: incident)), and failed again"
     }
     let clauses = [edit(ending: incident), start(ending: incident, activity)].compactMap { $0 }
     return clauses.isEmpty ? nil : clauses.joined(separator: ", and ")
   }
 
+  private func storedEnding(of incident: Incident) -> String? {
+    let own = evidence.history.endings.filter { ending in ending.service == incident.root }
+    if let repair = own.last(where: { ending in ending.isRepair && incident.overlaps(ending.time, nil) }) {
+      return "logtriage fix: \(repair.text)"
+    }
+    return own.first { ending in
+      !ending.isRepair && abs(incident.until?.seconds(since: ending.time) ?? .infinity) <= Sighting.tolerance
+    }?.text
+  }
+
+  /// The containers of a service that are gone.
+  private func earlierContainers(of service: String) -> [ContainerTimeline] {
+    evidence.history.logs.filter { log in log.service == service }.compactMap(\.container)
+  }
+
   /// The present containers and files have ended only the last of several incidents.
-  private func creationOfFailingSuccessor(_ record: IncidentRecord) -> Timestamp? {
-    guard !record.isEndKnown else { return nil }
-    let creations = evidence.history.filter { other in other.root == record.root }.compactMap(
-      \.containerCreated)
-    return creations.filter { created in created > record.last }.min()
+  private func creationOfFailingSuccessor(_ incident: Incident) -> Timestamp? {
+    guard !incident.isPeriodExact, let last = incident.until else { return nil }
+    let failing = earlierContainers(of: incident.root).filter { container in container.exitCode != 0 && !container.wasStopped }
+    return failing.compactMap(\.created).filter { created in created > last }.min()
   }
 
   /// Whether something happened so near to the end of an incident that it may have ended it.
@@ -36,11 +49,13 @@ struct IncidentEndings {
     guard let first = incident.since ?? incident.until, let last = incident.until else {
       return false
     }
-    guard incident.record?.isEndKnown ?? true else {
-      return time.seconds(since: last) > -IncidentRecord.tolerance && time > first
+    guard incident.isPeriodExact else {
+      return time.seconds(since: last) > -Sighting.tolerance && time > first
     }
     let distance = abs(time.seconds(since: last))
-    return distance <= Self.startSeconds && distance <= time.seconds(since: first)
+    // What came well after the last failure has not ended it.
+    let isLate = time.seconds(since: last) > Sighting.tolerance && incident.outage?.countsRequests == true
+    return !isLate && distance <= Self.startSeconds && distance <= time.seconds(since: first)
   }
 
   private func start(ending incident: Incident, _ activity: ActivityTable) -> String? {
@@ -51,7 +66,8 @@ struct IncidentEndings {
       }
     }
     let name = incident.replica ?? incident.root
-    if let time = latest(containers.compactMap(\.created)) {
+    let creations = containers.map(\.created) + earlierContainers(of: incident.root).map(\.created)
+    if let time = latest(creations.compactMap(\.self)) {
       return "\(name) was recreated at \(time)"
     }
     let logged = activity.rows.first { row in row.service == incident.root }?.starts ?? []
@@ -64,7 +80,7 @@ struct IncidentEndings {
     let changes = (evidence.workspace?.difference?.changes ?? []).filter { change in
       change.shown.service == incident.root
     }
-    if let blamed = incident.record?.explanation.change, isRolledBack(blamed, beside: changes) {
+    if let blamed = incident.sighting?.change, isRolledBack(blamed, beside: changes) {
       let saved = evidence.workspace?.services[incident.root]?.files.first {
         $0.path == blamed.name
       }?.saved
@@ -78,7 +94,9 @@ struct IncidentEndings {
       change.shown.time > incident.since ?? change.shown.time
         && isAtEnd(change.effective, of: incident)
     }
-    return last.map { change in "\(change.shown.place) was changed" }
+    return last.map { change in
+      change.shown.kind == .file ? "\(change.shown.place) was changed" : "another image was deployed"
+    }
   }
 
   private func isRolledBack(_ change: RecentChange, beside present: [Difference.Change]) -> Bool {
@@ -107,10 +125,3 @@ struct IncidentEndings {
   }
 }
 
-extension [ContainerInspection] {
-  /// The container of a service that was created last, apart from those of `compose run`.
-  package func newest(of service: String) -> ContainerInspection? {
-    let own = filter { container in container.service == service && !container.isOneOff }
-    return own.max { $0.created?.nanoseconds ?? 0 < $1.created?.nanoseconds ?? 0 }
-  }
-}

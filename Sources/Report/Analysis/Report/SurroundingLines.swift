@@ -80,6 +80,7 @@ package struct SurroundingLines {
     for (index, line) in kept.enumerated()
     where wanted.contains(line.number) && found[line.number] == nil {
       found[line.number] = LinesAround(before: Array(kept[..<index].suffix(count)))
+      found[line.number]?.marked = line.text
       found[line.number]?.after = Array(kept[(index + 1)...].prefix(count))
     }
     return found

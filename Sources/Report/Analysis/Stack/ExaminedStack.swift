@@ -11,6 +11,7 @@ import StackModel
 final class ExaminedStack {
   let evidence: StackEvidence
   let pass: LogPass
+  let deleted: DeletedLogs
   let model: Stack
   let places: ServicePlaces
   /// The product analyzer, once it has chosen its cluster.
@@ -30,6 +31,7 @@ final class ExaminedStack {
     evidence.engine.lastLogTime = (pass.logs.map(\.last) + [evidence.now]).compactMap { $0 }.max()
     model = evidence.model(logged: logged, logs: pass.logs)
     places = ServicePlaces(model, evidence)
+    deleted = DeletedLogs(evidence, pass)
     findings = product.examine(
       evidence, logs: pass.logs, logged: logged,
       stated: Self.stateFindings(evidence, model, analyzer.composeChecks, knowledge.library))

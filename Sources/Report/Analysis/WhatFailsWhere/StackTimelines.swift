@@ -97,11 +97,7 @@ final class StackTimelines {
         if timeline.log.loopStarts == nil, service(timeline) != byEngine {
           addLog(analyzer.analysis(of: service(timeline), activity), spans[name], to: &timeline)
         }
-        timeline.activity = activity
-        timeline.isProxy = logs[name]?.isProxy ?? false
-        timeline.probeRoutes = Set(activity.routes.filter(\.isProbe).map(\.text))
-        let banners = activity.kinds.filter { $0.role == .ready && logs[name]?.isReady($0) == true }
-        timeline.readyLines = banners.flatMap(\.bursts.kept)
+        timeline.setActivity(activity, readBy: logs[name])
         // If the current run has no output, use the earlier run.
         if let end = pass.earlierRunEnds[name],
           end < activity.records || timeline.log.probes.last?.record ?? 0 > end
@@ -137,9 +133,7 @@ final class StackTimelines {
     // Successes may be among the lines that `--grep` leaves out.
     if evidence.selection?.words.isEmpty ?? true {
       for index in timelines.indices { timelines[index].addIntermittentFailures() }
-      periods = OutagePeriods(
-        timelines, now: evidence.selection?.end ?? now, read: lineReader(addresses),
-        isIgnored: { id, root in signatures.ignored.covers(id, of: root) })
+      periods = outagePeriods(with: stack.deleted, analyzer, addresses)
     }
     for paused in own.filter(\.state.isPaused).prefix(ServicePlaces.maxServices) {
       addIndirectClients(ofFrozen: paused.service)
@@ -149,9 +143,22 @@ final class StackTimelines {
     }
   }
 
+  /// Finds the periods in the present and the deleted logs together, so that each is judged once.
+  private func outagePeriods(with deleted: DeletedLogs, _ analyzer: LogAnalyzer, _ addresses: ServiceDirectory) -> OutagePeriods {
+    var analyses = logs
+    let whole = timelines.map { present in
+      let joined = deleted.wholeTimeline(of: present) { activity in analyzer.analysis(of: service(present), activity) }
+      if let joined { analyses[present.name] = joined.analysis }
+      return joined?.timeline ?? present
+    }
+    return OutagePeriods(
+      timelines, withDeletedLogs: whole, now: evidence.selection?.end ?? now, read: lineReader(analyses, addresses),
+      isIgnored: { id, root in signatures.ignored.covers(id, of: root) })
+  }
+
   /// Reads lines by the rules of their service, and finds the services that they name.
-  private func lineReader(_ addresses: ServiceDirectory) -> OutagePeriods.LineReader {
-    { [logs, model] kind, burst, service in
+  private func lineReader(_ logs: [String: LogAnalysis], _ addresses: ServiceDirectory) -> OutagePeriods.LineReader {
+    { [model] kind, burst, service in
       guard var symptom = logs[service]?.symptom(of: kind, in: burst) else { return nil }
       let (text, known) = (symptom.text, symptom.failureClass)
       let hosts = addresses.services(in: text, acceptsBareNames: known?.isAboutPeer == true)

@@ -31,6 +31,7 @@ extension TriageConclusion {
     (base.hasWholeLogs, base.novel) = (!isPart, novelty?.new ?? [])
     base.stack = stack.model.deployment(
       of: base.services, unnamedLogs: stack.facts.unnamedLogs, assessed.all)
+    base.deletedFindings = stack.deleted.findings
     stack.product.complete(&base, assessed.all, evidence)
     return base
   }

@@ -84,7 +84,7 @@ struct IncidentErrors {
       if entry.isWarning, event.outage == nil { return nil }
       let last = event.kind == .present ? end : event.last ?? first
       let margins = [start.seconds(since: first), last.seconds(since: end)]
-      guard margins.allSatisfy({ margin in margin >= -IncidentRecord.tolerance }),
+      guard margins.allSatisfy({ margin in margin >= -Sighting.tolerance }),
         event.group == entry || event.incident.services.contains(entry.service)
       else { return nil }
       if let route = event.outage?.route, entry.id == nil, entry.service == event.outage?.front,

@@ -29,9 +29,7 @@ struct Story {
     var id: String? { kind == .past ? incident.cause.id : nil }
 
     fileprivate var extent: [String] {
-      guard outage == nil, let record = incident.record else { return incident.extent }
-      guard !record.isEndKnown, let count = record.size.first else { return record.size }
-      return [count + ", until it was last seen"] + record.size.dropFirst()
+      outage == nil ? incident.sighting?.statedSize ?? incident.extent : incident.extent
     }
 
     /// The slow routes, and what limits the knowledge of its cause.
@@ -53,7 +51,7 @@ struct Story {
     /// The line that shows the cause; an interruption has none.
     var line: DecisiveLine? {
       guard kind != .interruption else { return nil }
-      let quoted = fault?.quotes.first?.evidence ?? incident.record?.explanation.line
+      let quoted = fault?.quotes.first?.evidence ?? incident.sighting?.line
       return quoted.map { DecisiveLine(service: group?.service ?? incident.root, evidence: $0) }
         ?? outage?.line
     }
@@ -69,9 +67,9 @@ struct Story {
 
     /// Failed work is graver than work that waits; then the size decides.
     var gravity: (rank: Int, size: Int) {
-      let size = outage?.failures.count ?? incident.record?.failures ?? 0
+      let size = outage?.failures.count ?? incident.sighting?.statedFailures ?? 0
       guard kind != .interruption else { return (-1, size) }
-      guard kind == .present || outage?.countsRequests == true || incident.record != nil else {
+      guard kind == .present || outage?.countsRequests == true || incident.sighting != nil || incident.kind == .down else {
         return (0, size)
       }
       return switch incident.kind {
@@ -85,6 +83,16 @@ struct Story {
   let events: [Event]
   /// The events without the interruptions; links and anchors have their positions.
   let incidents: [Event]
+
+  var interruptions: [Event] { events.filter { event in event.kind == .interruption } }
+
+  /// The one sentence that the interruptions share beside incidents; nil without any.
+  var interruptionsNote: String? {
+    guard !interruptions.isEmpty else { return nil }
+    let failed = interruptions.compactMap(\.outage?.failedRequests).reduce(0, +)
+    let count = Phrase.count(interruptions.count, "interruption")
+    return "Also \(count) while a service started" + (failed > 0 ? ", with \(Phrase.count(failed, "failed request"))." : ".")
+  }
 
   /// The events that a chart shades.
   var periods: [Event] { events.filter { $0.kind != .present || $0.outage != nil } }
@@ -131,7 +139,7 @@ struct Story {
       events[index].period = Self.period(of: events[index], showsDays: showsDays)
       guard events[index].kind == .past else { continue }
       events[index].group = (events[index].line?.evidence).flatMap(report.errors.entries.stating)
-      guard let outage = events[index].outage, events[index].incident.record == nil else {
+      guard let outage = events[index].outage, events[index].incident.sighting?.line == nil else {
         continue
       }
       let hasOwnLine =
@@ -173,7 +181,7 @@ struct Story {
       guard let failures = event.outage?.failures else { return "" }
       return "lines \(failures.first.line) to \(failures.last.line)"
     }
-    if let record = event.incident.record, !(record.isStartKnown && record.isEndKnown) {
+    if event.kind == .past, !event.incident.isPeriodExact {
       return "seen " + period
     }
     return event.kind == .present ? "since " + period : period

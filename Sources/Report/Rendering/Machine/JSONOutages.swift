@@ -22,18 +22,18 @@ enum JSONOutages {
       "kind": .string(past.kind.rawValue), "root": past.root.isEmpty ? .null : .string(past.root),
       "failedRequests": .optional(integer: past.outage?.failedRequests),
       "outage": details(of: past), "ending": .optional(past.ending),
-      "remembered": past.record.map(remembered) ?? .null,
+      "remembered": remembered(of: past),
     ])
   }
 
-  private static func remembered(_ record: IncidentRecord) -> JSONOutput {
-    let explanation = record.explanation
+  private static func remembered(of past: Incident) -> JSONOutput {
+    guard let sighting = past.sighting else { return .null }
     return .members([
-      "line": .optional(explanation.line?.text), "place": .optional(explanation.place),
-      "change": .optional(explanation.change?.place),
-      "changedLines": .strings(explanation.change?.rows.map(\.text) ?? []),
-      "failures": .integer(record.failures),
-      "isPeriodExact": .bool(record.isStartKnown && record.isEndKnown),
+      "line": .optional((sighting.line ?? past.outage?.line?.evidence)?.text), "place": .optional(sighting.place),
+      "change": .optional(sighting.change?.place),
+      "changedLines": .strings(sighting.change?.rows.map(\.text) ?? []),
+      "failures": .integer(past.outage?.failures.count ?? sighting.statedFailures ?? 0),
+      "isPeriodExact": .bool(past.isPeriodExact),
     ])
   }
 

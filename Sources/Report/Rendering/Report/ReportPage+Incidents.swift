@@ -4,7 +4,7 @@ import ReportModel
 
 /// The incidents of a ticket: in its title, on its first screen, and each with its errors.
 extension ReportPage {
-  private static let maxOverviewRows = 8
+  private static let maxOverviewRows = 12
   private static let overviewLineWidth = 130
   private static let quoteWidth = 400
 
@@ -15,7 +15,7 @@ extension ReportPage {
     guard let gravest = past.max(by: { $0.gravity < $1.gravity }) else { return headline }
     let others = past.count > 1 ? " (and \(Phrase.count(past.count - 1, "other incident")))" : ""
     // Without a cause, the damage says more than the way in which it ended.
-    let isUnexplained = gravest.incident.record == nil && gravest.incident.basis == .restarted
+    let isUnexplained = gravest.incident.sighting?.line == nil && gravest.incident.basis == .restarted
     let earlier =
       (isUnexplained ? gravest.size.first ?? gravest.headline : gravest.headline) + others
     guard answer.verdict != .recovered else { return earlier }
@@ -47,7 +47,7 @@ extension ReportPage {
     return Block.paragraphs(state) + [
       .table(columns: ["period", "affected", "cause", "end"], rows: rows)
     ]
-      + Block.paragraphs(more, .faint) + older
+      + Block.paragraphs(more, .faint) + Block.paragraphs(story.interruptionsNote ?? "", .faint) + older
   }
 
   private func affected(by event: Story.Event) -> String {
@@ -59,7 +59,7 @@ extension ReportPage {
   private func cause(of event: Story.Event) -> Inline {
     let line = event.lineText(width: Self.overviewLineWidth) ?? ""
     let slowRoute = event.outage?.slowWork.first?.comparison("took") ?? ""
-    let change = event.incident.record?.explanation.change ?? event.fault?.blamedChanges.first
+    let change = event.incident.sighting?.change ?? event.fault?.blamedChanges.first
     let parts: [Inline] = [
       Inline(event.headline), Inline(code: event.headline.contains(line) ? "" : line),
       Inline(line.isEmpty ? slowRoute : ""),
@@ -69,11 +69,11 @@ extension ReportPage {
     return Inline(parts, separator: " · ")
   }
 
-  /// The chart of all services, and the incidents in the order of time.
+  /// The chart of all services, the incidents in the order of time, and then the interruptions.
   func incidentSection(_ errors: IncidentErrors) -> Section {
     var quoted = quotedLocations
     var number = 0
-    let items = story.events.compactMap { event -> Item? in
+    let items = (story.incidents + story.interruptions).compactMap { event -> Item? in
       var blocks = [Block.paragraph(Inline((event.size + event.details).joined(separator: ". ")))]
       var link: String?
       if event.kind != .interruption {
@@ -111,13 +111,12 @@ extension ReportPage {
   private func evidence(of event: Story.Event, quoted: inout Set<String>) -> [Block] {
     var blocks: [Block] = []
     if var line = event.line?.evidence, let text = event.lineText(width: Self.quoteWidth) {
-      let context = Block.details(summary: "The lines around it", [.quote(text, of: line)])
+      let context = Block.details(summary: "The lines around it", [.quote(line.around?.marked.map { logged in LogExcerpt.of(logged) } ?? text, of: line)])
       let hasContext = line.around.take() != nil
       blocks = [.quote(text, of: line)] + (hasContext ? [context] : [])
     }
-    let explanation = event.incident.record?.explanation
-    blocks +=
-      [.paragraph(Inline(code: explanation?.place ?? ""))] + (explanation?.change?.blocks ?? [])
+    let sighting = event.incident.sighting
+    blocks += [.paragraph(Inline(code: sighting?.place ?? ""))] + (sighting?.change?.blocks ?? [])
     let cited = event.line == nil || isWhole ? findings.groups(event.incident.cause.evidence) : []
     return blocks + [.list(.bullets, cited.map { findings.citation($0, quoted: &quoted) })]
   }
@@ -126,7 +125,7 @@ extension ReportPage {
 extension TriageReport {
   /// The one line that the older remembered incidents share.
   var olderIncidentsNote: String? {
-    guard let first = olderIncidents.first?.since else { return nil }
+    guard let first = olderIncidents.compactMap(\.since).min() else { return nil }
     let roots = Phrase.list(Set(olderIncidents.map(\.root)).sorted(), max: 2)
     return
       "\(Phrase.count(olderIncidents.count, "older incident")) of \(roots): add --since \(Phrase.day(first))"

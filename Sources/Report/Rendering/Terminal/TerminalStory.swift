@@ -14,26 +14,20 @@ struct TerminalStory {
     story = Story(report, faults: answer.faults)
   }
 
-  /// A screen has room for so many outages; beside a present fault, fewer matter.
-  private static let maxEvents = (recovered: 6, besideFault: 3)
+  /// A screen has room for so many outages.
+  private static let maxEvents = 6
 
   func writeOutages(on page: inout TerminalPage) {
-    let isBesideFault = !answer.faults.isEmpty
-    let events = story.events.filter { event in
-      event.kind != .present
-        && (!isBesideFault || event.gravity.rank > 0)
-    }
-    let limit = isBesideFault ? Self.maxEvents.besideFault : Self.maxEvents.recovered
-    let byWeight = events.indices.sorted {
-      (events[$0].gravity.rank, events[$0].gravity.size, $0) > (
-        events[$1].gravity.rank, events[$1].gravity.size, $1
-      )
-    }
     if let note = report.olderIncidentsNote { page.remark("earlier", .faint, note) }
+    let past = story.incidents.filter { event in event.kind == .past }
+    guard answer.faults.isEmpty else { return writeSummary(of: past, on: &page) }
+    let events = past.isEmpty ? story.interruptions : past
     guard !events.isEmpty else { return }
+    // The newest one is what the reader has just seen.
+    let byGravity = events.indices.dropLast().reversed().sorted { left, right in events[left].gravity > events[right].gravity }
+    let shown = byGravity.prefix(Self.maxEvents - 1).sorted() + [events.count - 1]
     page.blank()
-    if isBesideFault { page.line("Earlier, and over:", .strong) }
-    for event in byWeight.prefix(limit).sorted().map({ events[$0] }) {
+    for event in shown.map({ index in events[index] }) {
       if event.period.isEmpty {
         page.labelled("earlier:", .caution, event.headline, gap: 1)
       } else {
@@ -47,21 +41,30 @@ struct TerminalStory {
         page.quote(
           line.service == event.incident.root ? text : "\(line.service): \(text)", around: nil)
       }
-      // Beside a present fault, an old change would be taken for its cause.
-      if !isBesideFault, let explanation = event.incident.record?.explanation {
-        write(explanation, on: &page)
-      }
+      if let sighting = event.incident.sighting { write(sighting, on: &page) }
       if let ending = event.incident.ending { page.prose("End: " + ending) }
     }
-    if events.count > limit {
-      page.remark("note", .note, "--verbose has \(events.count - limit) smaller ones")
+    if events.count > shown.count {
+      page.remark("note", .note, "--verbose has \(events.count - shown.count) smaller ones")
     }
+    if !past.isEmpty, let note = story.interruptionsNote { page.remark("note", .note, note) }
     page.blank()
   }
 
-  private func write(_ explanation: IncidentRecord.Explanation, on page: inout TerminalPage) {
-    if let place = explanation.place { page.prose(place) }
-    guard let change = explanation.change else { return }
+  /// Beside a present fault the past takes one line, since an old error would be taken for its cause.
+  private func writeSummary(of past: [Story.Event], on page: inout TerminalPage) {
+    let events = past.filter { event in event.gravity.rank > 0 }
+    guard let latest = events.last else { return }
+    let roots = Phrase.list(Set(events.map(\.incident.root)).sorted(), max: 2)
+    let isOneCrash = events.count == 1 && latest.incident.kind == .down && latest.outage == nil
+    let subject = isOneCrash ? latest.headline : "\(Phrase.count(events.count, "incident")) of \(roots)"
+    let end = events.compactMap(\.last).max().map { time in ", until \(Phrase.timeOfDay(time))" } ?? ""
+    page.remark("earlier", .faint, "\(subject)\(end) (--verbose)")
+  }
+
+  private func write(_ sighting: Sighting, on page: inout TerminalPage) {
+    if let place = sighting.place { page.prose(place) }
+    guard let change = sighting.change else { return }
     page.prose("Changed before: " + change.sentence)
     for row in change.rows {
       page.line(row.text, row.isAdded.map { $0 ? .added : .removed } ?? .faint, indent: 4)

@@ -34,6 +34,14 @@ extension EngineRecords {
     return Dictionary(all) { rank($1) > rank($0) ? $1 : $0 }
   }
 
+  /// The timeline of each of some containers, with its own runs alone.
+  package func timelines(of containers: [ContainerInspection]) -> [ContainerTimeline] {
+    let history = ContainerHistory(events.values)
+    return containers.map { container in
+      ContainerTimeline(container, runs: runs(of: container, in: history))
+    }
+  }
+
   /// The runs of a container by the events, and a stop that the engine's short history has lost.
   func runs(of container: ContainerInspection, in history: ContainerHistory) -> [ContainerRun] {
     let runs = history.runs[container.service, default: []]

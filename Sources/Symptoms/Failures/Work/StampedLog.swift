@@ -13,7 +13,7 @@ package struct StampedLog: Sendable {
     (self.bytes, self.index) = (bytes, index ?? .builtInFormats)
   }
 
-  static func time(of line: ArraySlice<UInt8>) -> Timestamp? {
+  package static func time(of line: ArraySlice<UInt8>) -> Timestamp? {
     Timestamp(rfc3339: String(decoding: line.prefix(40).prefix { $0 != 0x20 }, as: UTF8.self))
   }
 

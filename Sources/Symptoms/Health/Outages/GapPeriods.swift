@@ -137,7 +137,21 @@ struct GapPeriods {
     }
     let isSteady = pauses.map(\.seconds).reduce(0, +) < seconds / 2
     guard missed >= OutagePolicy.minMissedWork, isSteady else { return nil }
-    return Burst(first: gap.before, last: gap.after, count: missed)
+    return withoutLostStart(Burst(first: gap.before, last: gap.after, count: missed))
+  }
+
+  /// Where a log was last seen amid its work, the gap begins only with the next log.
+  private func withoutLostStart(_ gap: Burst) -> Burst? {
+    guard let start = gap.first.time,
+      let lost = activity.lostPeriods?.first(where: { lost in
+        (0...Self.slack(of: gap)).contains(lost.lowerBound.seconds(since: start))
+      }), lost.upperBound <= gap.last.time ?? start
+    else { return gap }
+    var seen = gap
+    seen.first.time = lost.upperBound
+    guard let seconds = seen.seconds, let whole = gap.seconds, seconds > OutagePolicy.minStall else { return nil }
+    seen.count = Int(Double(gap.count) * seconds / whole)
+    return seen.count >= OutagePolicy.minMissedWork ? seen : nil
   }
 
   /// Whether the other replicas went on working.

@@ -104,6 +104,7 @@ struct OutageDivision {
     outage.requests = nil
     outage.route = share.routes.count == 1 ? share.routes.first { route in !route.isEmpty } : nil
     outage.isCut = whole.isCut && outage.first == whole.first
+    outage.isEndLost = activity.isLost(after: outage.failures)
     let showing = services.filter { service in
       service.activity.failures.kept.contains { burst in
         burst.sharedSeconds(with: outage.failures) >= 0

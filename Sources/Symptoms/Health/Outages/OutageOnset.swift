@@ -263,8 +263,10 @@ extension ServiceTimeline {
   }
 
   func line(_ kind: Activity.Kind, at place: Occurrence) -> DecisiveLine {
+    // A kind may have begun in the log of an earlier container.
+    let isLatest = kind.bursts.kept.dropFirst().last?.first == place
     let evidence = Evidence(
-      source: kind.source, line: place.line, time: place.time, text: message(of: kind))
+      source: isLatest ? kind.latest?.source ?? kind.source : kind.source, line: place.line, time: place.time, text: message(of: kind))
     return DecisiveLine(service: name, evidence: evidence)
   }
 }

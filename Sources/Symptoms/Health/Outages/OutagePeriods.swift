@@ -9,7 +9,10 @@ package struct OutagePeriods {
   /// Reads a burst of lines by the rules of its service; nil if they report no failure.
   package typealias LineReader = (Activity.Kind, Burst, _ service: String) -> Symptom?
 
+  /// With the logs of the containers that are gone.
   let services: [ServiceTimeline]
+  /// As the present containers show them, which alone decide a state.
+  private let present: [ServiceTimeline]
   let read: LineReader
   var ofWork: [OutageOnset] = []
   /// How many the user accepts.
@@ -17,16 +20,32 @@ package struct OutagePeriods {
 
   /// Finds the periods of work; the user may accept waiting work by its id and its root.
   package init(
-    _ services: [ServiceTimeline], now: Timestamp?, read: @escaping LineReader,
+    _ present: [ServiceTimeline], withDeletedLogs whole: [ServiceTimeline]? = nil, now: Timestamp?, read: @escaping LineReader,
     isIgnored: (_ id: String, _ root: String) -> Bool
   ) {
-    (self.services, self.read) = (services, read)
-    let all = onsets(of: outagesOfWork(now: now).flatMap(dividedByFault))
+    self.present = present
+    services = whole ?? present
+    self.read = read
+    let all = onsets(of: outagesOfWork(now: now).compactMap(endedWithItsContainer).flatMap(dividedByFault))
     ofWork = all.filter { period in
       !period.outage.isOfWaiting
         || !isIgnored(period.outage.id, RootSearch.incident(of: period).root)
     }
     ignored = all.count - ofWork.count
+  }
+
+  /// History never makes the present faulty: what only a deleted log shows is over.
+  private func endedWithItsContainer(_ outage: Outage) -> Outage? {
+    guard outage.status == .ongoing,
+      let (own, whole) = zip(present, services).first(where: { own, _ in own.name == outage.front })
+    else { return outage }
+    let deletedRecords = whole.activity.records - own.activity.records
+    guard deletedRecords > 0, own.replicas.isEmpty || !outage.isOfWaiting else { return outage }
+    // A gap has no end until the present container has done some work.
+    if outage.measure == .gap { return outage.failures.first.record > deletedRecords ? outage : nil }
+    var result = outage
+    if outage.failures.last.record <= deletedRecords { result.status = .over }
+    return result
   }
 
   /// What began with each outage, once the episodes of each fault are joined.
@@ -72,6 +91,7 @@ package struct OutagePeriods {
     for service in services {
       for var outage in service.failedPeriods {
         outage.isCut = beginsLog(outage.failures, of: service)
+        outage.isEndLost = service.activity.isLost(after: outage.failures)
         failed.append(outage)
       }
     }
@@ -103,7 +123,7 @@ package struct OutagePeriods {
   /// The periods in which services logged errors from which they have recovered, where no work shows them.
   func ofErrors(_ health: [String: ServiceHealth]) -> [OutageOnset] {
     let known = ofWork.map(\.outage)
-    let all = services.flatMap { service -> [Outage] in
+    let all = present.flatMap { service -> [Outage] in
       guard let health = health[service.name], health.status.state == .recovered,
         health.pastTrouble?.kind == .failed
       else { return [] }
@@ -131,7 +151,7 @@ package struct OutagePeriods {
       // The size is that of all kinds of errors in the log that has the largest one.
       let bursts = group.filter { $0.front == outage.front }.map(\.failures)
       let period = Burst(spanning: bursts) ?? outage.failures
-      let activity = services.first { $0.name == outage.front }?.activity ?? Activity()
+      let activity = present.first { $0.name == outage.front }?.activity ?? Activity()
       let count = max(period.count, Self.errors(of: activity, within: period))
       outage.failures = Burst(first: period.first, last: period.last, count: count)
       outage.status = .over

@@ -60,6 +60,7 @@ struct RecurringFaults {
       whole.slowWork = OutagePeriods.joined(whole.slowWork + episode.slowWork)
       whole.services.formUnion(episode.services)
       whole.status = episode.status
+      whole.isEndLost = whole.isEndLost || episode.isEndLost
       whole.isConcurrent = whole.isConcurrent || episode.isConcurrent
       if episode.route != whole.route { whole.route = nil }
       // Stray failures in the pauses would be missing from a total.

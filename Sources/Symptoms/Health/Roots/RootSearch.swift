@@ -130,6 +130,7 @@ struct RootSearch {
     (incident.outage, incident.kind) = (outage, outage.kind)
     incident.since = outage.first ?? incident.since
     incident.until = outage.status == .ongoing ? nil : outage.last
+    incident.isPeriodExact = !outage.isEndLost
     incident.replica = period.onlyReplica(of: name)
     if origin.name == name {
       incident.basis = origin.basis

@@ -1,8 +1,10 @@
 package import Findings
 
 /// The engine's record of one container: its runs, their exits and its health check.
-package struct ContainerTimeline: Equatable, Sendable {
-  package enum Phase: Equatable, Sendable {
+///
+/// The history stores it, so a new member has to be optional.
+package struct ContainerTimeline: Equatable, Sendable, Codable {
+  package enum Phase: Equatable, Sendable, Codable {
     case created
     case running
     case paused
@@ -15,12 +17,12 @@ package struct ContainerTimeline: Equatable, Sendable {
     case removed
   }
 
-  package enum Probe: Sendable {
+  package enum Probe: Sendable, Codable {
     case starting, passing, failing
   }
 
   /// One run, according to the engine's events.
-  package struct Run: Equatable, Sendable {
+  package struct Run: Equatable, Sendable, Codable {
     package var start: Timestamp?
     package var end: Timestamp?
     package var exitCode: Int?

@@ -1,0 +1,53 @@
+/// What the files and the containers showed while a service failed; no log has that later.
+///
+/// It is stored in the state folder and in bundles, so a new member has to be optional.
+package struct Sighting: Equatable, Sendable, Codable {
+  /// What a reading, an API or a comparison of settings found.
+  package struct Fact: Equatable, Sendable, Codable {
+    package var id: String
+    package var text: String
+
+    package init(id: String, text: String) {
+      self.id = id
+      self.text = text
+    }
+  }
+
+  package var service: String
+  package var kind: Incident.Kind = .failed
+  /// The newest failure at the first and at the last look; without failed work, the times of those looks.
+  package var first: Timestamp
+  package var last: Timestamp
+  /// The error, with the lines around it.
+  package var line: Evidence?
+  /// The line of the project that the error led to, behind its file and number.
+  package var place: String?
+  package var change: RecentChange?
+  package var fact: Fact?
+  /// The size that an earlier release has stated, which kept no counts to compute it from.
+  package var statedSize: [String]?
+  package var statedFailures: Int?
+
+  /// The seconds by which the logs of two services may date one failure differently.
+  package static let tolerance: Double = 15
+
+  package init(of service: String, first: Timestamp, last: Timestamp) {
+    self.service = service
+    self.first = first
+    self.last = max(first, last)
+  }
+
+  /// Whether a line states the same error, whatever its numbers and its header.
+  package func hasError(of other: Evidence?) -> Bool {
+    guard let own = line?.text.filter(\.isLetter), let other = other?.text.filter(\.isLetter)
+    else { return line == nil && other == nil }
+    return own.contains(other) || other.contains(own)
+  }
+
+  /// Whether the numbers from a stranger's bundle can be added up and printed.
+  package var isPlausible: Bool {
+    let neighbors = line?.around.map { around in around.before + around.after } ?? []
+    let numbers = neighbors.map(\.number) + [line?.line ?? 0, statedFailures ?? 0]
+    return first <= last && numbers.allSatisfy(\.isPlausibleCount)
+  }
+}

@@ -1,0 +1,35 @@
+package import Diagnosis
+package import Findings
+package import ReportModel
+
+extension TriageReport {
+  private static let keptLineWidth = 240
+  /// A change with which the service has worked for longer is no lead, unless the error names it.
+  private static let maxSecondsAfterChange = 120
+
+  /// What the files and the containers show of each present fault; call it on a redacted report.
+  ///
+  /// `isObserved` tells the causes that no log would show later.
+  package func sightings(at now: Timestamp, isObserved: (FoundCause) -> Bool) -> [Sighting] {
+    guard assessment.verdict == .faulty else { return [] }
+    return Story(self).incidents.filter { event in event.kind == .present }.map { event in
+      let time = event.outage?.last ?? (event.incident.kind == .down ? now : event.group?.extent.last.time ?? now)
+      var sighting = Sighting(of: event.incident.root, first: time, last: time)
+      sighting.kind = event.incident.kind
+      sighting.line = event.line?.evidence
+      sighting.line?.text = event.lineText(width: Self.keptLineWidth) ?? ""
+      sighting.place = event.fault?.placeLine
+      sighting.change = event.fault?.blamedChanges.first(where: Self.isLead)
+      if let cause = event.fault?.cause, isObserved(cause) {
+        sighting.fact = Sighting.Fact(id: cause.id, text: event.headline)
+      }
+      return sighting
+    }
+  }
+
+  /// That a container is new says nothing about what has changed in it.
+  private static func isLead(_ change: RecentChange) -> Bool {
+    let isRecent = !change.hasWorkedSince || change.secondsBefore ?? .max <= maxSecondsAfterChange
+    return change.kind != .container && (change.matchesError == true || isRecent)
+  }
+}
