@@ -1,5 +1,6 @@
 import Analysis
 import Diagnosis
+import Findings
 import ReportModel
 
 /// Analyses the project of a pipe in the background, so that no answer waits for the engine.
@@ -8,53 +9,98 @@ struct ProjectAnswers {
   private struct Result: @unchecked Sendable {
     let reading: BundleReading?
     let began: ContinuousClock.Instant
+    let ended = ContinuousClock.now
+  }
+
+  /// What the lines alone show.
+  private struct LineState: Equatable {
+    let isBroken: Bool
+    let stopped: [String]
+
+    var showsTrouble: Bool { isBroken || !stopped.isEmpty }
   }
 
   private let background = BackgroundReading<Result>()
+  /// The analysis that is shown; once the present has overtaken it, it never comes back.
   private var latest: Result?
   private var discarded = 0
   private var due = ContinuousClock.now
-  private var analysed: (gist: [String], changes: Int) = ([], 0)
-  /// Whether the lines show a fault, what they show as stopped, and when that last changed.
-  private var lines: (isBroken: Bool, stopped: [String], since: ContinuousClock.Instant)?
+
+  private var lines: LineState?
+  /// When the state of the lines last changed, and when it did before that.
+  private var lastTurn = ContinuousClock.now
+  private var turnBefore = ContinuousClock.now
+
+  /// When the last analysis began, and what the lines and the engine's events were then.
+  private var lastStart = ContinuousClock.now
+  private var analysedGist: [String] = []
+  private var analysedChanges = 0
 
   /// The shortest time between analyses of a stack in which nothing changes, broken or not.
   private static let pause: (broken: Duration, well: Duration) = (.seconds(4), .seconds(20))
   /// A stack in which containers are made all the time still gets answers.
   private static let maxDiscarded = 2
 
-  /// The newest analysis, unless the lines have turned against it since it began.
+  /// The newest analysis, unless the lines or a deployment have overtaken it.
   mutating func answer(
     beside answer: LineAnswer, _ history: ProjectHistory,
     analyze: @escaping @Sendable () -> BundleReading?
   ) -> BundleReading? {
-    let (outcome, lastStop) = (answer.reading.outcome, history.lastStop)
-    let (now, isBroken) = (ContinuousClock.now, outcome.report.assessment.isBroken)
-    if lines?.isBroken != isBroken || lines?.stopped != answer.stopped {
-      (lines, due) = ((isBroken, answer.stopped, now), now)
+    let outcome = answer.reading.outcome
+    follow(LineState(isBroken: outcome.report.assessment.isBroken, stopped: answer.stopped))
+    if let result = background.take() { take(result, lastStop: history.lastStop) }
+    if let latest, isOvertaken(latest, by: outcome.report.assessment, lastStop: history.lastStop) {
+      self.latest = nil
+      due = min(due, .now + Self.pause.broken)
     }
-    if let result = background.take() { take(result, lastStop: lastStop) }
+    beginIfDue(gist: outcome.gist, history, analyze)
+    return latest?.reading
+  }
+
+  private mutating func follow(_ state: LineState) {
+    guard state != lines else { return }
+    lines = state
+    turnBefore = lastTurn
+    lastTurn = .now
+    due = .now
+  }
+
+  private func isOvertaken(_ result: Result, by present: Assessment, lastStop: ContinuousClock.Instant?) -> Bool {
+    guard let outcome = result.reading?.outcome else { return false }
+    let assessment = outcome.report.assessment
+    // An analysis may have seen the last turn of the lines coming, but not two of them.
+    let agrees = assessment.isBroken == lines?.showsTrouble
+    guard result.began >= (agrees ? turnBefore : lastTurn) else { return true }
+    // Without a fault in the lines, only the next analysis can tell that a deployment has helped.
+    if let lastStop, lastStop > result.ended, present.isBroken { return true }
+    let validity = AnalysisValidity(analysed: assessment, end: outcome.logs.compactMap(\.last).max())
+    return validity.isOvertaken(by: present)
+  }
+
+  private mutating func beginIfDue(
+    gist: [String], _ history: ProjectHistory, _ analyze: @escaping @Sendable () -> BundleReading?
+  ) {
+    let now = ContinuousClock.now
     // A crash loop has events all the time.
-    let isRested = now >= (latest?.began ?? now) + Self.pause.broken
-    let isSettled = lastStop.map { now >= $0 + Self.pause.broken } ?? true
-    let isNew = analysed.gist != outcome.gist || analysed.changes != history.changes && isRested
-    if isSettled, now >= due || isNew,
+    let hasNewEvents = analysedChanges != history.changes && now >= lastStart + Self.pause.broken
+    let isSettled = history.lastStop.map { stop in now >= stop + Self.pause.broken } ?? true
+    guard isSettled, now >= due || analysedGist != gist || hasNewEvents,
       background.begin({ Result(reading: analyze(), began: now) })
-    {
-      analysed = (outcome.gist, history.changes)
-    }
-    guard let latest, let reading = latest.reading else { return nil }
-    let agrees = reading.outcome.report.assessment.isBroken == (isBroken || !answer.stopped.isEmpty)
-    return agrees || latest.began >= lines?.since ?? now ? reading : nil
+    else { return }
+    lastStart = now
+    analysedGist = gist
+    analysedChanges = history.changes
   }
 
   /// An analysis that a deployment has overtaken has seen half of each state.
   private mutating func take(_ result: Result, lastStop: ContinuousClock.Instant?) {
     if let lastStop, lastStop > result.began, discarded < Self.maxDiscarded {
-      (discarded, due) = (discarded + 1, .now)
+      discarded += 1
+      due = .now
       return
     }
-    (latest, discarded) = (result, 0)
+    latest = result
+    discarded = 0
     let isBroken =
       lines?.isBroken == true || result.reading?.outcome.report.assessment.isBroken == true
     due = .now + max(isBroken ? Self.pause.broken : Self.pause.well, (.now - result.began) * 5)
