@@ -4,6 +4,7 @@ import Diagnosis
 import Docker
 import Findings
 import Intake
+import Interpretation
 import Redaction
 import Remedies
 import StackModel
@@ -93,7 +94,8 @@ struct PendingEdits: CauseSource {
     // The class of an unknown line may be a guess, which a stack trace outweighs.
     let isRaised = line.flatMap(stack.code)?.isEditedSince == true
     let failureClass = incident?.classes.first ?? (isRaised ? .programBug : line?.failureClass)
-    let isLinked = incident != nil && failureClass?.mayLieInSource != false
+    let isLinked =
+      incident != nil && failureClass?.mayLieInSource != false && (isRaised || leadsToBuild(line, failureClass))
     let link: Candidate.Link? =
       isRaised && isNoLongerRead(incident, line) ? .named : isLinked ? .sameClass : nil
     var candidate = Candidate(
@@ -108,6 +110,20 @@ struct PendingEdits: CauseSource {
     candidate.advise(renewal)
     candidate.risk = risk(candidate.cause.id, title + ".", endedBy: renewal)
     return candidate
+  }
+
+  /// Whether an error leads to what the container lacks: by its class, a frame, a file's name or its words.
+  private func leadsToBuild(_ line: DecisiveLine?, _ failureClass: FailureClass?) -> Bool {
+    // Any file of a build may bring a missing module, program or file.
+    if let failureClass, failureClass != .programBug { return true }
+    guard let line, line.service == name else { return false }
+    guard !newerSources.isEmpty else { return failureClass != nil || !container.state.isRunning || container.state.isRestarting }
+    let frames = stack.trace(of: line)?.frames ?? []
+    let ofFrames = (known?.sources ?? []).filter { source in frames.contains { frame in frame.path == source.path } }
+    let ofWords = (known?.messages ?? []).filter { message in line.evidence.text.contains(message.words) }
+    let reached = ofFrames.map(\.file.path) + ofWords.map(\.file)
+    let named = Self.words(line.evidence.text)
+    return newerSources.contains { path in reached.contains(path) || named.contains(path.lastPathPart ?? path) }
   }
 
   /// Whether the line that missed a setting is still in its place, and now asks for another one.

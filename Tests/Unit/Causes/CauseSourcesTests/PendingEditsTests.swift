@@ -26,15 +26,18 @@ import Testing
     #expect(found.first?.link == .named)
   }
 
-  @Test(arguments: [(40, []), (60, ["api still runs the old main.py"])])
-  func anImageIsOlderThanTheSourcesSavedAfterIt(saved: Int, titles: [String]) {
+  @Test(arguments: [
+    (40, "main.py: division by zero", []), (60, "division by zero", []),
+    (60, "main.py: division by zero", ["api still runs the old main.py"]),
+  ])
+  func aFileSavedAfterTheBuildExplainsOnlyAnErrorThatLeadsToIt(saved: Int, error: String, titles: [String]) {
     var stack = SourceStack("api: {build: .}")
     stack.add("api")
     var known = Workspace.Service()
     known.files = [.init(path: "main.py", role: .built, saved: SourceStack.time(saved))]
     known.imageTime = SourceStack.time(50)
     stack.workspace?.services["api"] = known
-    stack.fail("api", "division by zero")
+    stack.fail("api", error)
     let project = stack.project
     #expect(stack.causes { PendingEdits(of: project.services[0], in: project, $0) } == titles)
   }
