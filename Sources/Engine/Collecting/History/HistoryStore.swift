@@ -5,6 +5,7 @@ import Health
 import Intake
 import Live
 import Platform
+import Redaction
 
 /// The private folder of one project's history: an index, and one file for each container's log.
 ///

@@ -6,6 +6,7 @@ import Health
 /// Decides from a service's log whether the work that fails now has succeeded since a change.
 struct FailingWork {
   let log: [TailLine]
+  let history: WorkHistory
   let good: UsualActivity
   let hasCrashed: Bool
   /// The kind of line with which each run of a restarting service begins.
@@ -21,9 +22,8 @@ struct FailingWork {
     let kinds = Set(lines.map(\.kind))
     let served = Set(kinds.filter(good.hasServed) + log.filter(\.isSuccess).map(\.kind))
     let requests = lines.filter { served.contains($0.kind) }
-    let history = WorkHistory(of: requests)
-    let failing = requests.distinct(by: \.kind).filter { request in
-      history.recovery(of: request.route) == .failing
+    let failing = requests.filter { request in !request.isSuccess }.distinct(by: \.route).filter { request in
+      request.route.map { route in history.recovery(of: .named(route), since: start) } == .failing
     }
     let failingKinds = Set(failing.map(\.kind))
     if !failingKinds.isEmpty {

@@ -3,6 +3,7 @@ import ComposeFile
 import Docker
 import Failures
 import Findings
+import Health
 import Intake
 import Platform
 import Redaction
@@ -15,6 +16,7 @@ struct PresentService {
 
   let container: ContainerInspection
   var log: [TailLine]
+  private let history: WorkHistory
   let files: [Workspace.File]
   private(set) var state: GoodState
   /// Whether the container was made from the present settings.
@@ -33,8 +35,10 @@ struct PresentService {
 
   init(
     _ service: ComposeService, _ container: ContainerInspection, _ known: Workspace.Service?,
-    _ survey: WorkspaceSurvey, _ comparison: FileComparison, log: [TailLine], now: Timestamp
+    _ survey: WorkspaceSurvey, _ comparison: FileComparison, log recent: RecentLog, now: Timestamp
   ) {
+    let log = recent.lines
+    history = recent.history
     (self.service, self.container, self.log) = (service, container, log)
     (self.survey, self.comparison) = (survey, comparison)
     let files = ServiceFiles(of: service, in: survey.project, survey.folder)
@@ -88,7 +92,7 @@ struct PresentService {
     let since = files.filter { $0.role == .mounted }.map(\.saved).reduce(started, max)
     let passes = container.state.health?.status == "healthy" && since == started
     return container.state.isRunning
-      && (usual.isShown(by: log, since: since) || passes && !usual.servesRequests)
+      && (usual.isShown(by: log, history, since: since) || passes && !usual.servesRequests)
   }
 
   /// Whether it may be a job, whose earlier command must not run again.
@@ -105,7 +109,7 @@ struct PresentService {
 
   func failingWork(since good: GoodState?) -> FailingWork {
     FailingWork(
-      log: log, good: (good ?? state).behaviour,
+      log: log, history: history, good: (good ?? state).behaviour,
       hasCrashed: !container.state.isRunning || container.restartCount > 0, banner: banner,
       now: state.lastSeen)
   }

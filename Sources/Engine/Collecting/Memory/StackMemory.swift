@@ -40,7 +40,7 @@ struct StackMemory: Sendable {
       survey.container(of: service.name).map { container in
         PresentService(
           service, container, workspace.services[service.name], survey, comparison,
-          log: TailLine.all(in: survey.logs[container.id] ?? [], rules), now: now)
+          log: RecentLog(survey.logs[container.id] ?? [], rules), now: now)
       }
     }
     for service in services {

@@ -93,17 +93,17 @@ struct UsualActivity: Equatable, Sendable {
   }
 
   /// Whether a log shows that this work succeeds: one of its routes, or else the task behind its lines.
-  func isShown(by log: [TailLine], since start: Timestamp) -> Bool {
+  func isShown(by log: [TailLine], _ history: WorkHistory, since start: Timestamp) -> Bool {
     let run = log.filter { line in line.time >= start }
     if servesRequests {
-      let history = WorkHistory(of: run)
-      let served = run.filter(\.isSuccess).distinct(by: \.kind)
-      return served.contains { request in history.recovery(of: request.route) == .recovered }
+      let served = Set(run.filter(\.isSuccess).compactMap(\.route))
+      return served.contains { route in history.recovery(of: .named(route)) == .recovered }
     }
     let knownKinds = Set(run.map(\.kind)).filter(hasLogged)
-    let history = WorkHistory(of: run.filter { line in knownKinds.contains(line.kind) }.recurring)
+    let known = run.filter { line in knownKinds.contains(line.kind) && !line.isComplaint }.recurring
     let endOfStart = start.adding(seconds: Int64(Self.startSeconds))
-    return history.recovery(of: .anyTask, since: endOfStart) == .recovered
+    let goesOn = known.contains { line in line.time >= endOfStart && !WorkSign.idle.isIn(line.text) }
+    return goesOn && history.recovery(of: .anyTask, since: endOfStart) == .recovered
   }
 }
 

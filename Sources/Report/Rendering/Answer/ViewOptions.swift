@@ -12,7 +12,7 @@ enum ViewOptions {
   static func of(_ report: TriageReport, quoting quote: Fault.Quote?) -> [String]? {
     let assessment = report.assessment
     // The lines of an incident that only the history shows are gone.
-    let logged = assessment.recovered.filter { $0.record == nil || $0.outage != nil }
+    let logged = assessment.recovered.filter { $0.sighting == nil || $0.outage != nil }
     let largest = logged.max {
       $0.outage?.failures.count ?? 0 < $1.outage?.failures.count ?? 0
     }

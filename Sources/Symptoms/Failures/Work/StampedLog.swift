@@ -1,5 +1,6 @@
 package import Findings
 import Interpretation
+import LogStream
 package import Rules
 
 /// The output of `docker logs --timestamps`, of which the lines before any time can be looked up.
@@ -19,6 +20,10 @@ package struct StampedLog: Sendable {
 
   /// The last lines up to a time, or of the whole log, oldest first.
   package func last(_ count: Int, until time: Timestamp? = nil) -> [Line] {
+    last(count, until: time) { _ in }
+  }
+
+  func last(_ count: Int, until time: Timestamp? = nil, observe: (LogEvent) -> Void) -> [Line] {
     var end = time.map(offset) ?? bytes.count
     var lines: [ArraySlice<UInt8>] = []
     for _ in 0..<count where end > 0 {
@@ -27,7 +32,15 @@ package struct StampedLog: Sendable {
       end = range.lowerBound
     }
     let interpreter = TextInterpreter(index)
-    return lines.reversed().compactMap { Line($0, interpreter) }
+    return lines.reversed().compactMap { line in
+      guard let stamp = Self.time(of: line) else { return nil }
+      let text = line.drop { byte in byte != 0x20 }.dropFirst()
+      return text.withUnsafeBytes { buffer in
+        let event = interpreter.event(of: ByteText(buffer)) { record in record.time = stamp.nanoseconds }
+        observe(event)
+        return Line(text, at: stamp, event)
+      }
+    }
   }
 
   private func line(around index: Int) -> Range<Int> {

@@ -10,13 +10,13 @@ package struct TailLine: Sendable {
   package let time: Timestamp
   /// The line without the engine's timestamp.
   package let text: String
-  /// The start of its message, without the header or the fields around it.
-  fileprivate let message: String
   /// The same for lines that begin with the same words, and for requests of one method and path.
   package let kind: UInt64
   /// The status of a request, and its path without the query.
   package let status: Int?
   package let path: String?
+  /// The route of a request, as an activity names it.
+  package let route: String?
   /// Whether it reports work that failed or was abandoned, or may report any other failure.
   package let isTrouble: Bool
   /// Whether it reports work that took a second or more.
@@ -24,32 +24,24 @@ package struct TailLine: Sendable {
   /// Whether it reports a failed job, or complains and is no request.
   package let isComplaint: Bool
 
-  /// Nil for a line without a timestamp.
-  init?(_ line: ArraySlice<UInt8>, _ interpreter: TextInterpreter) {
-    guard let time = StampedLog.time(of: line) else { return nil }
-    let bytes = line.drop { $0 != 0x20 }.dropFirst()
-    (self.time, text) = (time, String(decoding: bytes.prefix(2000), as: UTF8.self))
-    var message = ""
-    (kind, status, path, isTrouble, isComplaint, isLong) = bytes.withUnsafeBytes { text in
-      let event = interpreter.event(of: ByteText(text))
-      message = event.message.bounded(Excerpt.maxOrdinaryLength)
-      let hasFailed = event.work?.outcome == .failed
-      let isLong = event.work?.seconds ?? 0 >= 1
-      guard let request = event.work, let status = request.status else {
-        let kind = LineKind.ofFirstWords(bytes)
-        return (
-          kind, nil, nil, hasFailed || event.role.isTrouble, hasFailed || event.complains, isLong
-        )
-      }
-      let isTrouble = hasFailed || request.outcome == .abandoned
-      return (request.kind, status, request.path?.string, isTrouble, false, isLong)
+  /// Takes the bytes after the engine's timestamp, and their event.
+  init(_ bytes: ArraySlice<UInt8>, at time: Timestamp, _ event: LogEvent) {
+    self.time = time
+    text = String(decoding: bytes.prefix(2000), as: UTF8.self)
+    let request = event.work?.status == nil ? nil : event.work
+    let hasFailed = event.work?.outcome == .failed
+    kind = request?.kind ?? LineKind.ofFirstWords(bytes)
+    status = request?.status
+    path = request?.path?.string
+    route = request?.map(\.string).name
+    isLong = event.work?.seconds ?? 0 >= 1
+    if let request {
+      isTrouble = hasFailed || request.outcome == .abandoned
+      isComplaint = false
+    } else {
+      isTrouble = hasFailed || event.role.isTrouble
+      isComplaint = hasFailed || event.complains
     }
-    self.message = message
-  }
-
-  /// The end of a log in which each line begins with the engine's time.
-  package static func all(in log: [UInt8], _ index: RuleIndex? = nil) -> [TailLine] {
-    StampedLog(Array(log.suffix(256 << 10)), index).last(1000)
   }
 
   package var response: ResponseKind? { status.map(ResponseKind.init) }
@@ -62,27 +54,15 @@ package struct TailLine: Sendable {
   }
 }
 
-extension TailLine {
-  /// Its route, as a history of such lines names it.
-  package var route: InterruptedWork { .named(String(kind)) }
-}
+/// The end of a log in which each line begins with the engine's time.
+package struct RecentLog: Sendable {
+  package var lines: [TailLine]
+  /// Their events, counted as the analysis counts them.
+  package let history: WorkHistory
 
-extension WorkHistory {
-  /// The history of the requests and the ordinary lines among some lines.
-  package init(of lines: [TailLine]) {
+  package init(_ log: [UInt8], _ index: RuleIndex? = nil) {
     var activity = Activity()
-    for (index, line) in lines.enumerated() where !line.isComplaint {
-      let place = Occurrence(record: index + 1, line: index + 1, time: line.time)
-      if let status = line.status {
-        activity.addRequest(
-          status: status, hash: line.kind, segments: 0, at: place,
-          route: { String(line.kind) }, sample: { Evidence(source: "") })
-      } else {
-        activity.lines.add(.other, .ordinary, hash: line.kind, at: place) { sample, _ in
-          sample.excerpt = Excerpt(message: line.message)
-        }
-      }
-    }
-    self.init(activity)
+    lines = StampedLog(Array(log.suffix(256 << 10)), index).last(1000) { event in activity.take(event) }
+    history = WorkHistory(activity)
   }
 }

@@ -16,7 +16,7 @@ import Testing
   }
 
   private func log(_ text: String, at seconds: some Sequence<Int>) -> [TailLine] {
-    TailLine.all(in: seconds.flatMap { Array("\(time($0)) \(text)\n".utf8) })
+    RecentLog(seconds.flatMap { Array("\(time($0)) \(text)\n".utf8) }).lines
   }
 
   private func state(_ identity: UInt64, _ log: [TailLine] = []) -> GoodState {
@@ -62,7 +62,8 @@ import Testing
   private func hasSucceeded(_ lines: [TailLine], hasCrashed: Bool = false) -> Bool? {
     let good = UsualActivity(
       requests("/a", 200, at: 0..<2) + log("sent", at: 2..<20), now: time(20))
-    return FailingWork(log: lines, good: good, hasCrashed: hasCrashed, banner: nil, now: time(160))
+    let history = RecentLog(lines.flatMap { line in "\(line.time) \(line.text)\n".utf8 }).history
+    return FailingWork(log: lines, history: history, good: good, hasCrashed: hasCrashed, banner: nil, now: time(160))
       .hasSucceeded(since: time(100))
   }
 
