@@ -231,7 +231,7 @@ let package = Package(
       [
         "Analysis", "Basics", "Builds", "CauseSources", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
         "Essentials", "EvidenceFiles", "Failures", "FileMismatches", "Findings", "Health", "Intake",
-        "Interpretation", "JSON", "Live", "LogImport", "LogStream", "Platform", "Redaction", "Remedies",
+        "Interpretation", "Live", "LogImport", "LogStream", "Platform", "Redaction", "Remedies",
         "Rendering", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateAdmin",
         "WeaviateTriage", "YAML",
       ]),

@@ -1,4 +1,5 @@
 import Failures
+import Health
 import Intake
 import Findings
 
@@ -7,6 +8,7 @@ struct Deviations {
   let service: String
   let good: GoodState
   let log: [TailLine]
+  let history: WorkHistory
   /// The changes of the service itself.
   let changes: [Difference.Change]
   /// The first change in the stack, and its last change or start.
@@ -66,7 +68,7 @@ struct Deviations {
     let lines = newComplaints(since: start).first { same in
       // A client also names its new server while it waits for it, and then works.
       !Difference.words(in: same[0].text).isDisjoint(with: words)
-        && !good.behaviour.isShown(by: log, since: same[same.count - 1].time)
+        && !good.behaviour.isShown(by: log, history, since: same[same.count - 1].time)
     }
     return departure("warns about a changed setting", lines)
   }
@@ -80,7 +82,7 @@ struct Deviations {
       guard now.seconds(since: last) <= max(Self.minSilence, duration) else { return false }
       return same.count >= Self.minRepeats && duration >= 5
         && last.seconds(since: settled) > UsualActivity.startSeconds
-        && !good.behaviour.isShown(by: later, since: last)
+        && !good.behaviour.isShown(by: later, history, since: last)
     }
     return departure("keeps logging a warning that it did not log before", lines)
   }

@@ -16,7 +16,7 @@ struct PresentService {
 
   let container: ContainerInspection
   var log: [TailLine]
-  private let history: WorkHistory
+  let history: WorkHistory
   let files: [Workspace.File]
   private(set) var state: GoodState
   /// Whether the container was made from the present settings.

@@ -1,6 +1,5 @@
 import Docker
 import Intake
-import JSON
 import Live
 
 /// The members of a bundle that describe the engine and its events; they are read in the background.
@@ -44,9 +43,9 @@ struct EngineMembers {
   static func events(_ lines: [UInt8], inFoldersOf containers: [ContainerInspection]) -> [UInt8] {
     let owners = Dictionary(grouping: containers.map(HistoryIndex.Owner.init), by: \.name)
     return lines.split(separator: 0x0A).filter { line in
-      guard let labels = JSONValue(line)?["Actor"]?["Attributes"],
-        let folder = labels[HistoryIndex.Owner.folderLabel]?.string,
-        let project = labels["com.docker.compose.project"]?.string, let namesakes = owners[project]
+      let labels = ContainerEvent.labels(inLine: line)
+      guard let folder = labels[HistoryIndex.Owner.folderLabel],
+        let project = labels["com.docker.compose.project"], let namesakes = owners[project]
       else { return true }
       return namesakes.contains { owner in owner.folder ?? folder == folder }
     }.flatMap { line in line + [0x0A] }

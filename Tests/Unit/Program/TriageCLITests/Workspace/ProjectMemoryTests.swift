@@ -4,6 +4,7 @@ import ComposeFile
 import Failures
 import Findings
 import Foundation
+import Health
 import Intake
 import ReportModel
 import TestSupport
@@ -19,6 +20,10 @@ import Testing
     RecentLog(seconds.flatMap { Array("\(time($0)) \(text)\n".utf8) }).lines
   }
 
+  private func history(of lines: [TailLine]) -> WorkHistory {
+    RecentLog(lines.flatMap { line in "\(line.time) \(line.text)\n".utf8 }).history
+  }
+
   private func state(_ identity: UInt64, _ log: [TailLine] = []) -> GoodState {
     GoodState(
       identity: identity, files: [:], container: "", image: "", imageID: "", imageContent: "",
@@ -29,7 +34,7 @@ import Testing
 
   private func departure(from before: [TailLine], to after: [TailLine]) -> String? {
     Deviations(
-      service: "api", good: state(0, before), log: after, changes: [], changed: time(100),
+      service: "api", good: state(0, before), log: after, history: history(of: after), changes: [], changed: time(100),
       settled: time(100), now: time(160)
     ).first?.phrase
   }
@@ -62,8 +67,7 @@ import Testing
   private func hasSucceeded(_ lines: [TailLine], hasCrashed: Bool = false) -> Bool? {
     let good = UsualActivity(
       requests("/a", 200, at: 0..<2) + log("sent", at: 2..<20), now: time(20))
-    let history = RecentLog(lines.flatMap { line in "\(line.time) \(line.text)\n".utf8 }).history
-    return FailingWork(log: lines, history: history, good: good, hasCrashed: hasCrashed, banner: nil, now: time(160))
+    return FailingWork(log: lines, history: history(of: lines), good: good, hasCrashed: hasCrashed, banner: nil, now: time(160))
       .hasSucceeded(since: time(100))
   }
 
