@@ -48,6 +48,10 @@ struct PeriodCauses {
     }
     var result = incident
     result.cause = summary(of: incident, CauseChoice(among: candidates).chosen.first?.cause)
+    // That the program hit a bug says less than its error.
+    if result.cause.id == FailureID.of(.programBug), incident.basis == .logged, let outage = incident.outage, outage.countsRequests {
+      result.cause = .init(result.cause.id, outage.explanation(in: incident))
+    }
     result.cause.evidence = candidates.flatMap(\.cause.supporting).distinct()
     return result
   }

@@ -32,6 +32,8 @@ package struct IncidentRecord: Equatable, Sendable, Codable {
   fileprivate let ending: String?
 
   fileprivate static let maxCount = 50
+  /// The causes that version 1 stored on evidence which proves no fault.
+  fileprivate static let withdrawnCauses: Set<String> = ["weaviate/count-wrong"]
 
   fileprivate var sighting: Sighting {
     var sighting = Sighting(of: root, first: first, last: last)
@@ -70,7 +72,8 @@ extension StackHistory {
   /// The evidence in the records of version 1: their errors, lines, changes and endings.
   package init(_ records: [IncidentRecord]) {
     self.init()
-    let newest = records.suffix(IncidentRecord.maxCount)
+    let newest = records.suffix(IncidentRecord.maxCount).filter { record in
+ !IncidentRecord.withdrawnCauses.contains(record.explanation.id) }
     logs = newest.compactMap(\.log)
     sightings = newest.map(\.sighting)
     endings = newest.compactMap(\.knownEnding)

@@ -36,11 +36,12 @@ struct ConcurrentFaults {
   private func haveOwnErrors(_ faults: [[FailedWork]]) -> Bool {
     guard let period = work.span else { return false }
     let errors = ErrorSeries.all(during: period, in: services)
+    let leastDistances = errors.map { error in faults.compactMap(error.distance).min() }
     let wordings = faults.map { fault in
       // One error that names each route is still one error.
       let routeWords = Set(fault.routes.flatMap(WorkSign.words))
-      let own = errors.filter { error in error.accompanies(fault) }
-      return Set(own.map { error in error.words.subtracting(routeWords) })
+      let own = zip(errors, leastDistances).filter { error, least in least != nil && error.distance(to: fault) == least }
+      return Set(own.map { error, _ in error.words.subtracting(routeWords) })
     }
     return wordings.allSatisfy { own in
       own.contains { wording in wordings.count { other in other.contains(wording) } == 1 }

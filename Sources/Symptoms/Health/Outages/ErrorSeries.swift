@@ -25,13 +25,14 @@ struct ErrorSeries {
     }
   }
 
-  /// Whether it began and ended with some failures, and came with most of them.
-  func accompanies(_ work: [FailedWork]) -> Bool {
+  /// The seconds by which its ends miss those of some failures; nil unless it came with most of them.
+  func distance(to work: [FailedWork]) -> Double? {
     let seen = work.filter { share in
       !isCutOff || share.failures.first.seconds(since: span.last) ?? 0 <= HealthPolicy.sameEvent
     }
-    guard let failures = seen.span else { return false }
-    return span.distance(to: failures) <= failures.tolerance && 2 * span.count >= failures.count
+    guard let failures = seen.span, 2 * span.count >= failures.count else { return nil }
+    let distance = span.distance(to: failures)
+    return distance <= failures.tolerance ? distance : nil
   }
 }
 

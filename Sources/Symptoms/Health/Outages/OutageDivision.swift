@@ -17,12 +17,12 @@ struct OutageDivision {
     work = countsFailures ? FailedWork.all(of: whole, in: activity) : []
   }
 
-  /// One outage for each fault and for each deployment that `isInterruption` confirms.
-  func outages(isInterruption: (Outage, _ among: [Outage]) -> Bool) -> [Outage] {
+  /// One outage for each fault and for each deployment that `isDeployment` confirms.
+  func outages(isDeployment: (Outage, _ among: [Outage]) -> Bool) -> [Outage] {
     let candidates = briefGatewayErrors
     let trial = outages(apartFrom: candidates)
     guard trial.count > 1 else { return [whole] }
-    let confirmed = zip(candidates, trial).filter { _, outage in isInterruption(outage, trial) }
+    let confirmed = zip(candidates, trial).filter { _, outage in isDeployment(outage, trial) }
     return confirmed.count == candidates.count ? trial : outages(apartFrom: confirmed.map(\.0))
   }
 
@@ -33,23 +33,34 @@ struct OutageDivision {
     let series = work.filter(\.isGatewayError).byRoute.flatMap { route in
       route.overlapping(within: OutagePolicy.lead, by: \.failures).compactMap(\.span)
     }
-    let groups = series.filter(Self.isBrief).overlapping(within: OutagePolicy.lag, by: \.self)
+    let brief = series.filter(Self.isBrief)
+    let groups = brief.overlapping(within: OutagePolicy.lag, by: \.self)
     let moments = groups.compactMap(Burst.init(spanning:)).filter { moment in
       let isLast = moment.last.time == whole.last
       let hasEnded = whole.status != .ongoing || !isLast || activity.answered > moment.last.successes + moment.count
       return hasEnded && Self.isBrief(moment) && moment.count >= HealthPolicy.minRepeats
         && 2 * moment.count >= failures(of: moment).total
     }
-    return moments.suffix(OutagePolicy.maxOutages)
+    return moments.suffix(OutagePolicy.maxOutages).map(startingWithError)
+  }
+
+  /// The first request of a deployment may have a route that failed before; the front's error dates it.
+  private func startingWithError(_ moment: Burst) -> Burst {
+    let onsets = activity.errors.all.flatMap(\.bursts.kept).map(\.first).filter { onset in
+      (0...HealthPolicy.sameEvent).contains(moment.first.seconds(since: onset) ?? .infinity)
+    }
+    var longer = moment
+    longer.first.time = onsets.compactMap(\.time).min() ?? moment.first.time
+    return longer
   }
 
   private static func isBrief(_ burst: Burst) -> Bool {
-    burst.seconds ?? .infinity <= OutagePolicy.maxInterruption
+    burst.seconds ?? .infinity <= OutagePolicy.maxDeployment
   }
 
   /// Gateway errors just after a deployment are its own too, also on a route that failed before it.
   private static func isCaused(_ share: FailedWork, by deployment: Burst) -> Bool {
-    share.isGatewayError && share.failures.first.seconds(since: deployment.first) ?? 0 >= 0
+    share.isGatewayError && deployment.first.seconds(since: share.failures.first) ?? 0 <= OutagePolicy.streamSkew
       && share.failures.last.seconds(since: deployment.last) ?? 0 <= HealthPolicy.sameEvent
   }
 

@@ -2,13 +2,16 @@ import Findings
 
 /// What the ends and starts of runs say about an outage.
 extension OutageOnset {
-  /// Whether something started at its end, and it took no longer than such a start does.
+  /// Whether something started at its end, and nothing crashed or failed by itself.
+  var isDeployment: Bool {
+    let hasStart = !outage.restarted.isEmpty || isRefusedByReplacedServer
+    return hasStart && !hasOwnError && !ended.contains(where: hasCrashed)
+  }
+
+  /// Whether it is a deployment or a first start, and took no longer than those do.
   var isInterruption: Bool {
-    guard let first = outage.first, let last = outage.last, !hasOwnError,
-      !ended.contains(where: hasCrashed)
-    else { return false }
+    guard let first = outage.first, let last = outage.last, isDeployment else { return false }
     let isBrief = outage.countsRequests && last.seconds(since: first) <= OutagePolicy.maxInterruption
-    guard !outage.restarted.isEmpty else { return isBrief && isRefusedByReplacedServer }
     // A log that began before the failures shows that no repair has replaced its container.
     let isFirstRun = outage.restarted.compactMap(service).contains { service in
       service.log.start?.seconds(since: first) ?? .infinity <= OutagePolicy.lead
@@ -50,6 +53,8 @@ extension OutageOnset {
 
   func endedAtOnset(_ service: ServiceTimeline, isRestarted: Bool) -> Bool {
     guard let first = outage.first, !service.isFinishedJob else { return false }
+    // A proxy that logs the failures was running, however shortly before it had been replaced.
+    if service.isProxy, outage.kind == .failed, outage.services.contains(service.name), !isRestarted { return false }
     // An end before the last failure of another outage belongs to that one.
     let pauses = neighbors.compactMap { other in outage.failures.first.seconds(since: other.last) }
     let lead = pauses.filter { pause in pause >= 0 }.reduce(OutagePolicy.lead, min)

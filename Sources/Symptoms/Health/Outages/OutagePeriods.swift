@@ -61,7 +61,7 @@ package struct OutagePeriods {
   /// A service has one state and one diagnosis, so the faults that go on in it are parts of one outage.
   private func dividedByFault(_ whole: Outage) -> [Outage] {
     let faults = OutageDivision(whole, services).outages { candidate, all in
-      OutageOnset(candidate, among: all, services, read).outage.status == .interruption
+      OutageOnset(candidate, among: all, services, read).isDeployment
     }
     let open = faults.filter { fault in fault.status == .ongoing }
     guard open.count > 1 else { return faults }

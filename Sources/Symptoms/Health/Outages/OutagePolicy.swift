@@ -10,6 +10,8 @@ enum OutagePolicy {
   static let maxSuccessesPerFailure = 20
   /// The longest interruption around a deployment; a program needs so long to stop and start.
   static let maxInterruption = 15.0
+  /// The longest deployment that is told apart from the faults beside it, as an outage of its own.
+  static let maxDeployment = 30.0
   /// The longest wait at a first start, during which a database initializes and migrations run.
   static let maxFirstStart = 300.0
   /// How far a cause may lie from the failures that it brings.
@@ -18,6 +20,8 @@ enum OutagePolicy {
   static let lead = 15.0
   /// How much later than the first failure a single line may come, and still have begun with it.
   static let lag = 5.0
+  /// How far the engine may stamp a request before its error, which comes through another stream.
+  static let streamSkew = 0.05
   /// How much more frequent than in quiet times a line must be during an outage.
   static let newLineFactor = 5.0
   /// The number of separate runs of failures on one route that shows a fault that comes and goes.

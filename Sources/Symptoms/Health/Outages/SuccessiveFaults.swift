@@ -42,7 +42,7 @@ struct SuccessiveFaults {
       let halves = Self.halves(of: rest, at: start)
       let replacesError = errors.contains { earlier in
         earlier.service == error.service && earlier.words != error.words && !earlier.isCutOff
-          && earlier.accompanies(halves[0])
+          && earlier.distance(to: halves[0]) != nil
       }
       if replacesError, halves.allSatisfy({ half in half.span?.canStandAlone == true }) {
         faults = faults.dropLast() + halves
@@ -59,7 +59,7 @@ struct SuccessiveFaults {
   }
 
   private static func halves(of work: [FailedWork], at time: Timestamp) -> [[FailedWork]] {
-    let earlier = work.prefix { share in share.failures.first.time ?? time < time }
+    let earlier = work.prefix { share in time.seconds(since: share.failures.first.time ?? time) > OutagePolicy.streamSkew }
     return [Array(earlier), Array(work.dropFirst(earlier.count))]
   }
 }

@@ -86,6 +86,8 @@ extension RootSearch {
   /// Whether the trouble of a dependency accounts for that of a service.
   private func explains(_ dependency: TroubledService, _ service: TroubledService) -> Bool {
     guard links[dependency.name]?.role != .witness else { return false }
+    // A server that refuses requests works, and the error of its client says why.
+    if dependency.isUp, dependency.symptom?.kind == .refusedRequests, service.logsOwnError { return false }
     if service.mayBeBlocked, dependency.leadsOutage { return true }
     let isAsSevere = dependency.severity >= min(service.severity, .failing)
     let lead = service.since.flatMap { dependency.since?.seconds(since: $0) } ?? 0

@@ -140,6 +140,11 @@ struct TroubledService {
     return symptom.isAboutPeer || symptom.failureClass == nil && (isUp || !symptom.peers.isEmpty)
   }
 
+  /// Whether it is an application that logs errors, and not only its requests.
+  var logsOwnError: Bool {
+    !timeline.isProxy && timeline.symptoms.contains { own in own.kind == .line && own.level >= .error && own.isSeries }
+  }
+
   /// Whether it raises an exception in which nothing points to a peer.
   func hasOwnError(besides peer: String) -> Bool {
     guard let symptom, symptom.kind == .line, symptom.isException else { return false }
