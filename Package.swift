@@ -229,7 +229,8 @@ let package = Package(
     module(
       "Engine/Collecting",
       [
-        "Analysis", "Basics", "Builds", "CauseSources", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
+        "Analysis", "Basics", "Builds", "CauseSources", "ComposeChecks", "ComposeFile", "Diagnosis",
+        "Docker",
         "Essentials", "EvidenceFiles", "Failures", "FileMismatches", "Findings", "Health", "Intake",
         "Interpretation", "Live", "LogImport", "LogStream", "Platform", "Redaction", "Remedies",
         "Rendering", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateAdmin",

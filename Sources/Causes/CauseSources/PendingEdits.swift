@@ -95,7 +95,8 @@ struct PendingEdits: CauseSource {
     let isRaised = line.flatMap(stack.code)?.isEditedSince == true
     let failureClass = incident?.classes.first ?? (isRaised ? .programBug : line?.failureClass)
     let isLinked =
-      incident != nil && failureClass?.mayLieInSource != false && (isRaised || leadsToBuild(line, failureClass))
+      incident != nil && failureClass?.mayLieInSource != false
+      && (isRaised || leadsToBuild(line, failureClass))
     let link: Candidate.Link? =
       isRaised && isNoLongerRead(incident, line) ? .named : isLinked ? .sameClass : nil
     var candidate = Candidate(
@@ -117,13 +118,21 @@ struct PendingEdits: CauseSource {
     // Any file of a build may bring a missing module, program or file.
     if let failureClass, failureClass != .programBug { return true }
     guard let line, line.service == name else { return false }
-    guard !newerSources.isEmpty else { return failureClass != nil || !container.state.isRunning || container.state.isRestarting }
+    guard !newerSources.isEmpty else {
+      return failureClass != nil || !container.state.isRunning || container.state.isRestarting
+    }
     let frames = stack.trace(of: line)?.frames ?? []
-    let ofFrames = (known?.sources ?? []).filter { source in frames.contains { frame in frame.path == source.path } }
-    let ofWords = (known?.messages ?? []).filter { message in line.evidence.text.contains(message.words) }
+    let ofFrames = (known?.sources ?? []).filter { source in
+      frames.contains { frame in frame.path == source.path }
+    }
+    let ofWords = (known?.messages ?? []).filter { message in
+      line.evidence.text.contains(message.words)
+    }
     let reached = ofFrames.map(\.file.path) + ofWords.map(\.file)
     let named = Self.words(line.evidence.text)
-    return newerSources.contains { path in reached.contains(path) || named.contains(path.lastPathPart ?? path) }
+    return newerSources.contains { path in
+      reached.contains(path) || named.contains(path.lastPathPart ?? path)
+    }
   }
 
   /// Whether the line that missed a setting is still in its place, and now asks for another one.

@@ -35,7 +35,8 @@ struct DiagnosisWriter {
     let ofDeletedLogs = library.causes.filter { cause in
       !deleted.isEmpty && cause.evidence.contains { sign in deleted.contains(sign.finding) }
     }
-    let supported = ((past + accepted).map(\.id) + ofDeletedLogs.map(\.id)).distinct().compactMap(library.cause)
+    let supported = ((past + accepted).map(\.id) + ofDeletedLogs.map(\.id)).distinct().compactMap(
+      library.cause)
     result.recovered = PeriodCauses(base: base, library: library, supported: supported)
       .incidents(besides: past)
     // During a repair, settings and nodes are not yet as they will be.

@@ -15,7 +15,8 @@ struct PeriodCauses {
   func incidents(besides ended: [FoundCause]) -> [Incident] {
     // A bare series of errors says less than a cause that has ended.
     let incidents = base.health.past.filter { incident in
-      incident.outage != nil || incident.kind == .down || incident.sighting != nil || ended.allSatisfy(\.isAboutStop)
+      incident.outage != nil || incident.kind == .down || incident.sighting != nil
+        || ended.allSatisfy(\.isAboutStop)
     }
     let told = incidents.map(base.withCollections).map(withCause).filter { incident in
       !ended.contains { explains($0, incident) }
@@ -49,7 +50,9 @@ struct PeriodCauses {
     var result = incident
     result.cause = summary(of: incident, CauseChoice(among: candidates).chosen.first?.cause)
     // That the program hit a bug says less than its error.
-    if result.cause.id == FailureID.of(.programBug), incident.basis == .logged, let outage = incident.outage, outage.countsRequests {
+    if result.cause.id == FailureID.of(.programBug), incident.basis == .logged,
+      let outage = incident.outage, outage.countsRequests
+    {
       result.cause = .init(result.cause.id, outage.explanation(in: incident))
     }
     result.cause.evidence = candidates.flatMap(\.cause.supporting).distinct()

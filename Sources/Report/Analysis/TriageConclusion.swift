@@ -39,7 +39,8 @@ package struct TriageConclusion {
     let states = ServiceStates(timelines.timelines, now: timelines.now, periods: timelines.periods)
     // 2: Where does it begin?
     var health = StackHealth(states)
-    let earlier = stack.deleted.faults(beside: timelines.timelines, health, knowledge.logAnalyzer, ignored: stack.ignored)
+    let earlier = stack.deleted.faults(
+      beside: timelines.timelines, health, knowledge.logAnalyzer, ignored: stack.ignored)
     health.add(earlier.filter { fault in !stack.deleted.isOld(fault.incident) })
     // 3: Why?
     let assessed = findings(of: stack, timelines, health)

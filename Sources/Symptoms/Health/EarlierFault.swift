@@ -21,7 +21,8 @@ extension StackHealth {
       }
       guard result.state == .failing else { return nil }
       let symptom = facts.leadingSymptom
-      let since = [result.reason(facts).since, symptom?.first.time].compactMap(\.self).min() ?? seen
+      let since =
+        [result.reason(facts).since, symptom?.first.time].compactMap(\.self).min() ?? seen
       let last = facts.hasCrashed ? seen : symptom?.last.time ?? seen
       incident = Incident(root: timeline.name, since: since, until: max(since, last))
       incident.kind = facts.hasCrashed ? .down : .failed
@@ -76,7 +77,9 @@ extension StackHealth {
         return mayBeBlocked && other.kind == .down && other.root != incident.root && overlaps
       }
       guard outage.meets(incident.since, incident.until, of: incident.root) else { return false }
-      guard outage.status == .interruption else { return mayBeBlocked || other.root == incident.root }
+      guard outage.status == .interruption else {
+        return mayBeBlocked || other.root == incident.root
+      }
       return mayBeBlocked && outage.overlaps(incident.until, nil, within: HealthPolicy.sameEvent)
     }
   }

@@ -40,7 +40,9 @@ package struct StackHealth: Equatable, Sendable {
     apply(RootSearch(states.troubled, in: open))
     // A service that has got over its crashes may have another fault now, such as damaged data.
     let recovered = statuses.filter { status in
-      guard let service = services[status.name], status.state.isTrouble else { return status.state == .recovered }
+      guard let service = services[status.name], status.state.isTrouble else {
+        return status.state == .recovered
+      }
       return !service.isDown && service.pastTrouble?.kind == .down
     }
     past += recovered.compactMap { services[$0.name]?.pastTrouble }.filter { !hasPeriod($0) }
@@ -48,8 +50,8 @@ package struct StackHealth: Equatable, Sendable {
 
   /// Adds the faults of containers that are gone, unless a period tells them.
   package mutating func add(_ faults: [EarlierFault]) {
-    for fault in faults.filter({ fault in !fault.mayBeBlocked }) + faults.filter(\.mayBeBlocked) {
-      guard !(past + incidents + interruptions).contains(where: fault.isTold) else { continue }
+    for fault in faults.filter({ fault in !fault.mayBeBlocked }) + faults.filter(\.mayBeBlocked)
+    where !(past + incidents + interruptions).contains(where: fault.isTold) {
       var incident = fault.incident
       // The engine's events may know the same crashes, and later ones.
       let same = past.firstIndex { other in

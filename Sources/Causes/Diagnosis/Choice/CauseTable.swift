@@ -119,7 +119,8 @@ enum CauseTable {
           lower.cause.group == .weaviate
             || own.link == .followsChange && lower.explainsFailure(without: own)
             || lower.hasRepair(keeping: own)
-            || own.remedy != nil && (lower.ground != .lastResort || lower.explainsFailure(without: own))
+            || own.remedy != nil
+              && (lower.ground != .lastResort || lower.explainsFailure(without: own))
         },
         inherit: { own, replaced in
           guard case .reversed(let reversals, _) = own.repair else { return }

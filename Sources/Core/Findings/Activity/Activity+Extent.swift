@@ -104,7 +104,9 @@ extension Activity {
     var rest = Activity()
     rest.extent = Extent(log: extent.log, levels: extent.levels)
     for unexplained in lines.unexplained { rest.lines.sumUp(unexplained) }
-    if let first = extent.log.first, let last = extent.log.last { rest.lostPeriods = [first...max(first, last)] }
+    if let first = extent.log.first, let last = extent.log.last {
+      rest.lostPeriods = [first...max(first, last)]
+    }
     self = rest
   }
 

@@ -58,7 +58,10 @@ package struct FailureCells: Sendable {
   private mutating func insert(_ cell: Cell) {
     guard let time = cell.failures.first.time else { return }
     let key = Key(interval: time.index(ofLength: seconds), route: cell.route, status: cell.status)
-    guard let index = table.index(forKey: key) else { return table[key] = cell }
+    guard let index = table.index(forKey: key) else {
+      table[key] = cell
+      return
+    }
     var sum = table.values[index].failures
     sum.count += cell.failures.count
     if cell.failures.first.record < sum.first.record { sum.first = cell.failures.first }

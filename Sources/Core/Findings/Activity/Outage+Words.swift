@@ -18,7 +18,8 @@ extension Outage {
       let share = requests.map { all in
         "\(Phrase.number(failures.count)) of \(Phrase.count(all, unit.rawValue))"
       }
-      return "\(isCut || isEndLost ? "At least " + work : share ?? work) failed in the log of \(front)"
+      return
+        "\(isCut || isEndLost ? "At least " + work : share ?? work) failed in the log of \(front)"
         + (route.map { ", all of them \($0)" } ?? "")
     }
   }

@@ -58,7 +58,8 @@ struct HistoryIndex: Codable, Equatable {
         ending.service == known.service && ending.time >= known.last
       }
       let isNear = sighting.last.seconds(since: known.last) <= Self.maxSecondsBetweenLooks
-      return isSame && known.hasError(of: sighting.line) && !hasEnded && (isNear || known.line == nil)
+      return isSame && known.hasError(of: sighting.line) && !hasEnded
+        && (isNear || known.line == nil)
     }
   }
 

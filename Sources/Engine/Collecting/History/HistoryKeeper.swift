@@ -28,7 +28,8 @@ package struct HistoryKeeper {
 
   /// It keeps and gives nothing if nothing is to be remembered.
   package init(of containers: [ContainerInspection], _ environment: [String: String]) {
-    projects = Dictionary(grouping: containers, by: HistoryIndex.Owner.init).compactMap { owner, own in
+    projects = Dictionary(grouping: containers, by: HistoryIndex.Owner.init).compactMap {
+      owner, own in
       HistoryStore(of: owner, environment).map { store in Project(store: store, containers: own) }
     }
   }
@@ -70,14 +71,16 @@ package struct HistoryKeeper {
     let results = projects.map { project in
       guard let index = project.store.index() else { return false }
       let logs = reading.outcome.logsToKeep.filter { log in project.has(log.service) }
-      let files = logs.compactMap { log in Self.continued(log, in: project.store, index) }.compactMap { log in
-        HistoryStore.LogFile(log) { json in redaction.redacted(json) }
-      }
+      let files = logs.compactMap { log in Self.continued(log, in: project.store, index) }
+        .compactMap { log in
+          HistoryStore.LogFile(log) { json in redaction.redacted(json) }
+        }
       var own = sightings.filter { seen in project.has(seen.service) }
       Self.addContext(to: &own, unlessIn: index, from: reading.intake, &redactor)
       return project.store.update(adding: files, now: now) { index in
         for sighting in own { index.add(sighting) }
-        for ending in report.endings where project.has(ending.service) && !index.endings.contains(ending) {
+        for ending in report.endings
+        where project.has(ending.service) && !index.endings.contains(ending) {
           index.endings.append(ending)
         }
       }
@@ -94,7 +97,9 @@ package struct HistoryKeeper {
       let titles = own.map(\.title).distinct().joined(separator: "; ")
       // A repair does not depend on its entry in the history.
       _ = store.update(now: seen.last) { index in
-        let hasEnded = index.endings.contains { ending in ending.service == root && ending.time >= seen.last && ending.isRepair }
+        let hasEnded = index.endings.contains { ending in
+          ending.service == root && ending.time >= seen.last && ending.isRepair
+        }
         guard !hasEnded else { return }
         index.endings.append(StackHistory.Ending(of: root, at: seen.last, titles, isRepair: true))
       }
@@ -102,10 +107,14 @@ package struct HistoryKeeper {
   }
 
   /// A log behind the older lines that are kept of it; nil if a look at fewer lines adds no trouble.
-  private static func continued(_ log: KeptLog, in store: HistoryStore, _ index: HistoryIndex) -> KeptLog? {
-    guard let known = index.logs.first(where: { entry in entry.id == log.id }), known.start < log.start
+  private static func continued(_ log: KeptLog, in store: HistoryStore, _ index: HistoryIndex)
+    -> KeptLog?
+  {
+    guard let known = index.logs.first(where: { entry in entry.id == log.id }),
+      known.start < log.start
     else { return log }
-    guard log.activity.lastTrouble ?? known.seen > known.seen || log.container?.phase != .running else { return nil }
+    guard log.activity.lastTrouble ?? known.seen > known.seen || log.container?.phase != .running
+    else { return nil }
     guard var activity = store.log(log.id)?.activity.part(before: log.start) else { return log }
     activity.append(log.activity, lastSeen: known.seen)
     var whole = log
@@ -119,7 +128,8 @@ package struct HistoryKeeper {
     _ redactor: inout Redactor
   ) {
     for (position, sighting) in sightings.enumerated().prefix(maxRereads) {
-      let known = index.index(continuedBy: sighting).flatMap { known in index.sightings[known].line }
+      let known = index.index(continuedBy: sighting).flatMap { known in index.sightings[known].line
+      }
       guard known?.around == nil, let line = sighting.line,
         var around = SurroundingLines.around(line, in: intake, count: contextLines)
       else { continue }
@@ -142,7 +152,9 @@ extension TriageReport {
       cause.supporting.contains(finding.id) && [.api, .compose].contains(finding.kind)
     }
     // A change is kept by itself, and the error says more than that it followed.
-    guard !cause.isLastResort, cause.confidence > .possible, !cause.isMereChange else { return false }
+    guard !cause.isLastResort, cause.confidence > .possible, !cause.isMereChange else {
+      return false
+    }
     return isOfState || cause.isMeasured || cause.mismatch != nil || !cause.places.isEmpty
   }
 

@@ -11,10 +11,12 @@ extension HistoryStore {
 
   private static func item(ofFolder path: String) -> StateItem {
     let damaged = StateFolder.paths(in: path).filter { file in file.hasSuffix(damagedSuffix) }
-    guard let index: HistoryIndex = StateFile("\(path)/\(indexName)", maxBytes: maxFileBytes).value()
+    guard
+      let index: HistoryIndex = StateFile("\(path)/\(indexName)", maxBytes: maxFileBytes).value()
     else {
       // The folder's name tells the project of a damaged index.
-      let name = String((path.lastPathPart ?? "").drop { character in character != "-" }.dropFirst())
+      let name = String(
+        (path.lastPathPart ?? "").drop { character in character != "-" }.dropFirst())
       return StateItem("the unreadable history of \(name)", paths: [path], owners: [name])
     }
     var item = item(of: index.owner, at: path)
@@ -27,7 +29,9 @@ extension HistoryStore {
   }
 
   private static func item(ofFirstVersion path: String) -> StateItem? {
-    guard let history: FirstVersion = StateFile(path, maxBytes: maxFileBytes).value() else { return nil }
+    guard let history: FirstVersion = StateFile(path, maxBytes: maxFileBytes).value() else {
+      return nil
+    }
     var item = item(of: history.owner, at: path)
     item.details = [history.incidents.count.counting("incident")]
     return item

@@ -46,7 +46,9 @@ struct HistoryStore {
 
   private var indexPath: String { "\(folder)/\(Self.indexName)" }
 
-  private func path(ofLog id: String) -> String { "\(folder)/log-\(SupportBundle.fileName(id)).json" }
+  private func path(ofLog id: String) -> String {
+    "\(folder)/log-\(SupportBundle.fileName(id)).json"
+  }
 
   // MARK: Reading
 
@@ -111,8 +113,11 @@ struct HistoryStore {
       let json = redact(Array(data))
       let present: StaticString = #""source":"logs/"#
       let kept = #""source":"history/\#(SupportBundle.fileName(String(log.id.prefix(12))))/"#
-      let starts = json.indices.filter { index in json[index] == UInt8(ascii: "\"") && json.has(present, at: index) }
-      bytes = json.replacing(ranges: starts.map { start in (start..<start + present.utf8CodeUnitCount, kept) })
+      let starts = json.indices.filter { index in
+        json[index] == UInt8(ascii: "\"") && json.has(present, at: index)
+      }
+      bytes = json.replacing(
+        ranges: starts.map { start in (start..<start + present.utf8CodeUnitCount, kept) })
       entry = HistoryIndex.Entry(
         id: log.id, service: log.service, start: log.start, seen: log.seen, bytes: bytes.count,
         hasTrouble: log.activity.lastTrouble != nil || log.container?.phase != .running)
@@ -136,7 +141,9 @@ struct HistoryStore {
     for file in files {
       let known = index.logs.first { entry in entry.id == file.entry.id }
       guard known?.seen ?? file.entry.seen <= file.entry.seen else { continue }
-      guard (try? StateFile(path(ofLog: file.entry.id)).write(file.bytes)) != nil else { return false }
+      guard (try? StateFile(path(ofLog: file.entry.id)).write(file.bytes)) != nil else {
+        return false
+      }
       index.logs = index.logs.filter { entry in entry != known } + [file.entry]
     }
     change(&index)
@@ -199,7 +206,9 @@ struct HistoryStore {
     }
   }
 
-  private static func modified(_ path: String) -> Double { (try? FileMetadata(path: path))?.modified ?? 0 }
+  private static func modified(_ path: String) -> Double {
+    (try? FileMetadata(path: path))?.modified ?? 0
+  }
 
   private static func isRecent(_ path: String) -> Bool {
     Date().timeIntervalSince1970 - modified(path) <= HistoryIndex.maxSeconds

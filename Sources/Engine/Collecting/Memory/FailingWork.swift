@@ -22,7 +22,8 @@ struct FailingWork {
     let kinds = Set(lines.map(\.kind))
     let served = Set(kinds.filter(good.hasServed) + log.filter(\.isSuccess).map(\.kind))
     let requests = lines.filter { served.contains($0.kind) }
-    let failing = requests.filter { request in !request.isSuccess }.distinct(by: \.route).filter { request in
+    let failing = requests.filter { request in !request.isSuccess }.distinct(by: \.route).filter {
+      request in
       request.route.map { route in history.recovery(of: .named(route), since: start) } == .failing
     }
     let failingKinds = Set(failing.map(\.kind))

@@ -210,7 +210,8 @@ struct StackMemory: Sendable {
       // What a change does to other services must not become their usual behaviour.
       if own.isEmpty { present[service.name]?.behaviour = good.behaviour }
       let departures = Deviations(
-        service: service.name, good: good, log: service.log, history: service.history, changes: own, changed: changed,
+        service: service.name, good: good, log: service.log, history: service.history, changes: own,
+        changed: changed,
         settled: settled, now: now)
       all.insert(departures, at: own.isEmpty ? all.count : 0)
     }

@@ -102,7 +102,8 @@ struct UsualActivity: Equatable, Sendable {
     let knownKinds = Set(run.map(\.kind)).filter(hasLogged)
     let known = run.filter { line in knownKinds.contains(line.kind) && !line.isComplaint }.recurring
     let endOfStart = start.adding(seconds: Int64(Self.startSeconds))
-    let goesOn = known.contains { line in line.time >= endOfStart && !WorkSign.idle.isIn(line.text) }
+    let goesOn = known.contains { line in line.time >= endOfStart && !WorkSign.idle.isIn(line.text)
+    }
     return goesOn && history.recovery(of: .anyTask, since: endOfStart) == .recovered
   }
 }

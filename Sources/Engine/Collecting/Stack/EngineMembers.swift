@@ -52,7 +52,9 @@ struct EngineMembers {
   }
 
   /// Waits for the responses, and adds the events of some containers that the engine has forgotten.
-  func read(for containers: [ContainerInspection], _ environment: [String: String]) -> [SupportBundle.Member] {
+  func read(for containers: [ContainerInspection], _ environment: [String: String])
+    -> [SupportBundle.Member]
+  {
     let (info, name) = (self.info, "engine-version.json")
     let version =
       info.version.map { SupportBundle.Member(name: name, bytes: Array("\($0)\n".utf8)) }

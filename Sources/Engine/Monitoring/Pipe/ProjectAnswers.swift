@@ -65,7 +65,9 @@ struct ProjectAnswers {
     due = .now
   }
 
-  private func isOvertaken(_ result: Result, by present: Assessment, lastStop: ContinuousClock.Instant?) -> Bool {
+  private func isOvertaken(
+    _ result: Result, by present: Assessment, lastStop: ContinuousClock.Instant?
+  ) -> Bool {
     guard let outcome = result.reading?.outcome else { return false }
     let assessment = outcome.report.assessment
     // An analysis may have seen the last turn of the lines coming, but not two of them.
@@ -73,7 +75,8 @@ struct ProjectAnswers {
     guard result.began >= (agrees ? turnBefore : lastTurn) else { return true }
     // Without a fault in the lines, only the next analysis can tell that a deployment has helped.
     if let lastStop, lastStop > result.ended, present.isBroken { return true }
-    let validity = AnalysisValidity(analysed: assessment, end: outcome.logs.compactMap(\.last).max())
+    let validity = AnalysisValidity(
+      analysed: assessment, end: outcome.logs.compactMap(\.last).max())
     return validity.isOvertaken(by: present)
   }
 

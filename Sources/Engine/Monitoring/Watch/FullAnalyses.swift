@@ -86,4 +86,3 @@ struct FullAnalyses {
     return result
   }
 }
-

@@ -73,7 +73,9 @@ package struct EvidenceReader {
 
   /// What was seen in the project folder; nil beside the bundles of several projects.
   private var workspace: Workspace? {
-    let files = intake.files(.workspace).filter { file in file.path.lastPathPart != StackHistory.name }
+    let files = intake.files(.workspace).filter { file in
+      file.path.lastPathPart != StackHistory.name
+    }
     guard files.count == 1, let bytes = try? files[0].contents(limit: Self.maxFileBytes).bytes
     else { return nil }
     return Workspace(json: bytes)
@@ -81,11 +83,14 @@ package struct EvidenceReader {
 
   /// What earlier looks have kept; nil without that file, and beside the bundles of several projects.
   private func history(_ notices: inout [String]) -> StackHistory? {
-    let files = intake.files(.workspace).filter { file in file.path.lastPathPart == StackHistory.name }
+    let files = intake.files(.workspace).filter { file in
+      file.path.lastPathPart == StackHistory.name
+    }
     guard files.count == 1 else { return nil }
     let bytes = try? files[0].contents(limit: Self.maxFileBytes).bytes
     if let history = bytes.flatMap(StackHistory.init(json:)) { return history }
-    notices.append("\(files[0].path) is damaged, so earlier incidents may be missing; collect the bundle again")
+    notices.append(
+      "\(files[0].path) is damaged, so earlier incidents may be missing; collect the bundle again")
     return nil
   }
 

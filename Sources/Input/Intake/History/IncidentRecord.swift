@@ -73,7 +73,8 @@ extension StackHistory {
   package init(_ records: [IncidentRecord]) {
     self.init()
     let newest = records.suffix(IncidentRecord.maxCount).filter { record in
- !IncidentRecord.withdrawnCauses.contains(record.explanation.id) }
+      !IncidentRecord.withdrawnCauses.contains(record.explanation.id)
+    }
     logs = newest.compactMap(\.log)
     sightings = newest.map(\.sighting)
     endings = newest.compactMap(\.knownEnding)

@@ -55,7 +55,8 @@ package struct KeptLog: Sendable, Codable {
       matches = newValue.prefix(Self.maxMatches).map { finding in
         Match(
           id: finding.id, severity: finding.severity, title: finding.title, count: finding.count,
-          first: finding.first, last: finding.last, samples: finding.samples, values: finding.values)
+          first: finding.first, last: finding.last, samples: finding.samples, values: finding.values
+        )
       }
     }
   }

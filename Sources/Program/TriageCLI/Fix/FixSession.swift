@@ -49,7 +49,8 @@ final class FixSession: RepairUser {
     )
     engine.proposer = proposer
     let result = engine.run()
-    HistoryKeeper(of: diagnosis.containers, commandContext.environment).note(repairs: result.repairs)
+    HistoryKeeper(of: diagnosis.containers, commandContext.environment).note(
+      repairs: result.repairs)
     return result
   }
 

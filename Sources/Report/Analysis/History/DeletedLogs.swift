@@ -59,7 +59,9 @@ struct DeletedLogs {
     return end < horizon
   }
 
-  var findings: [Finding] { parts.keys.sorted().flatMap { name in parts[name] ?? [] }.flatMap(\.findings) }
+  var findings: [Finding] {
+    parts.keys.sorted().flatMap { name in parts[name] ?? [] }.flatMap(\.findings)
+  }
 
   /// The activity of a service as if the engine had kept its logs; nil if none is deleted.
   func wholeActivity(of service: ServiceTimeline) -> Activity? {
@@ -76,7 +78,8 @@ struct DeletedLogs {
     let own = containers.filter { log in log.service == service }.compactMap(\.container)
     return own.flatMap { container in
       guard container.runs.isEmpty else { return container.runs }
-      var run = ContainerTimeline.Run(start: container.started, isStopRequested: container.wasStopped)
+      var run = ContainerTimeline.Run(
+        start: container.started, isStopRequested: container.wasStopped)
       if container.phase != .running {
         run.end = container.finished
         run.exitCode = container.exitCode
@@ -92,7 +95,9 @@ extension LogPass {
     let logs = containers[container.service] ?? []
     let replica = ContainerName.replica(container.name, of: container.service)
     if let own = logs.first(where: { log in log.name == replica }) { return own.activity }
-    let hasReplicas = logs.contains { log in ![LogPart.unnamed, container.service].contains(log.name) }
+    let hasReplicas = logs.contains { log in
+      ![LogPart.unnamed, container.service].contains(log.name)
+    }
     return hasReplicas ? nil : activities[container.service]
   }
 }
@@ -108,7 +113,8 @@ extension ExaminedStack {
     var containers = engine.inspections.values.filter { container in !container.isOneOff }
     _ = containers.partition { container in !troubled.contains(container.service) }
     let chosen = Array(containers.prefix(Self.maxKeptContainers))
-    let logged = Dictionary(grouping: findings.all.filter { found in found.kind == .log }, by: \.service)
+    let logged = Dictionary(
+      grouping: findings.all.filter { found in found.kind == .log }, by: \.service)
     return zip(chosen, engine.timelines(of: chosen)).map { container, timeline in
       var log = KeptLog(
         id: container.id, name: container.name, service: container.service, seen: now,

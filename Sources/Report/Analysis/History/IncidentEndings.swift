@@ -24,11 +24,14 @@ struct IncidentEndings {
 
   private func storedEnding(of incident: Incident) -> String? {
     let own = evidence.history.endings.filter { ending in ending.service == incident.root }
-    if let repair = own.last(where: { ending in ending.isRepair && incident.overlaps(ending.time, nil) }) {
+    if let repair = own.last(where: { ending in
+      ending.isRepair && incident.overlaps(ending.time, nil)
+    }) {
       return "logtriage fix: \(repair.text)"
     }
     return own.first { ending in
-      !ending.isRepair && abs(incident.until?.seconds(since: ending.time) ?? .infinity) <= Sighting.tolerance
+      !ending.isRepair
+        && abs(incident.until?.seconds(since: ending.time) ?? .infinity) <= Sighting.tolerance
     }?.text
   }
 
@@ -40,7 +43,9 @@ struct IncidentEndings {
   /// The present containers and files have ended only the last of several incidents.
   private func creationOfFailingSuccessor(_ incident: Incident) -> Timestamp? {
     guard !incident.isPeriodExact, let last = incident.until else { return nil }
-    let failing = earlierContainers(of: incident.root).filter { container in container.exitCode != 0 && !container.wasStopped }
+    let failing = earlierContainers(of: incident.root).filter { container in
+      container.exitCode != 0 && !container.wasStopped
+    }
     return failing.compactMap(\.created).filter { created in created > last }.min()
   }
 
@@ -54,7 +59,8 @@ struct IncidentEndings {
     }
     let distance = abs(time.seconds(since: last))
     // What came well after the last failure has not ended it.
-    let isLate = time.seconds(since: last) > Sighting.tolerance && incident.outage?.countsRequests == true
+    let isLate =
+      time.seconds(since: last) > Sighting.tolerance && incident.outage?.countsRequests == true
     return !isLate && distance <= Self.startSeconds && distance <= time.seconds(since: first)
   }
 
@@ -95,7 +101,8 @@ struct IncidentEndings {
         && isAtEnd(change.effective, of: incident)
     }
     return last.map { change in
-      change.shown.kind == .file ? "\(change.shown.place) was changed" : "another image was deployed"
+      change.shown.kind == .file
+        ? "\(change.shown.place) was changed" : "another image was deployed"
     }
   }
 
@@ -124,4 +131,3 @@ struct IncidentEndings {
     return (isSameDay ? Phrase.timeOfDay(time) : Phrase.clock(time)) + " UTC"
   }
 }
-

@@ -57,7 +57,8 @@ struct PastIncidents {
     // A reading may show the cause in a server that logs nothing.
     let isReading = sighting.fact != nil && sighting.statedSize == nil
     let unexplained = during.filter { index in
-      incidents[index].outage != nil && [.named, .waited, .unknown].contains(incidents[index].basis)
+      incidents[index].outage != nil
+        && [.named, .waited, .unknown].contains(incidents[index].basis)
     }
     return isReading && unexplained.count == 1 ? unexplained.first : nil
   }
@@ -105,7 +106,9 @@ extension Incident {
     if isSameError, known.line?.around == nil { known.line = seen.line ?? known.line }
     known.place = known.place ?? seen.place
     // No incident begins before its cause.
-    if let change = seen.change, change.time.seconds(since: since ?? change.time) <= HealthPolicy.sameEvent {
+    if let change = seen.change,
+      change.time.seconds(since: since ?? change.time) <= HealthPolicy.sameEvent
+    {
       known.change = known.change ?? change
     }
     // What an earlier release has stated yields to what the logs show of the root.

@@ -29,7 +29,9 @@ extension ErrorList {
     guard var extent = bursts.first else { return }
     for burst in bursts.dropFirst() { extent.add(burst) }
     let id = group.key.id
-    if let index = entries.firstIndex(where: { entry in entry.service == log.service && entry.id == id }) {
+    if let index = entries.firstIndex(where: { entry in
+      entry.service == log.service && entry.id == id
+    }) {
       entries[index].extent.count += extent.count
       entries[index].extent.first.time = extent.first.time
       entries[index].remembered += bursts
@@ -47,7 +49,9 @@ extension ErrorList {
     entry.work = log.activity.work(failedBy: group).map(\.text)
     entry.isPartial = true
     entry.remembered = bursts
-    let newer = entries.prefix { other in other.status == .current || !other.isWarning && other.id != nil && other.status != .startup }
+    let newer = entries.prefix { other in
+      other.status == .current || !other.isWarning && other.id != nil && other.status != .startup
+    }
     entries.insert(entry, at: newer.count)
   }
 }

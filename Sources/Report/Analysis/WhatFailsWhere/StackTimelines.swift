@@ -144,20 +144,27 @@ final class StackTimelines {
   }
 
   /// Finds the periods in the present and the deleted logs together, so that each is judged once.
-  private func outagePeriods(with deleted: DeletedLogs, _ analyzer: LogAnalyzer, _ addresses: ServiceDirectory) -> OutagePeriods {
+  private func outagePeriods(
+    with deleted: DeletedLogs, _ analyzer: LogAnalyzer, _ addresses: ServiceDirectory
+  ) -> OutagePeriods {
     var analyses = logs
     let whole = timelines.map { present in
-      let joined = deleted.wholeTimeline(of: present) { activity in analyzer.analysis(of: service(present), activity) }
+      let joined = deleted.wholeTimeline(of: present) { activity in
+        analyzer.analysis(of: service(present), activity)
+      }
       if let joined { analyses[present.name] = joined.analysis }
       return joined?.timeline ?? present
     }
     return OutagePeriods(
-      timelines, withDeletedLogs: whole, now: evidence.selection?.end ?? now, read: lineReader(analyses, addresses),
+      timelines, withDeletedLogs: whole, now: evidence.selection?.end ?? now,
+      read: lineReader(analyses, addresses),
       isIgnored: { id, root in signatures.ignored.covers(id, of: root) })
   }
 
   /// Reads lines by the rules of their service, and finds the services that they name.
-  private func lineReader(_ logs: [String: LogAnalysis], _ addresses: ServiceDirectory) -> OutagePeriods.LineReader {
+  private func lineReader(_ logs: [String: LogAnalysis], _ addresses: ServiceDirectory)
+    -> OutagePeriods.LineReader
+  {
     { [model] kind, burst, service in
       guard var symptom = logs[service]?.symptom(of: kind, in: burst) else { return nil }
       let (text, known) = (symptom.text, symptom.failureClass)

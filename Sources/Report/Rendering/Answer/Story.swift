@@ -69,7 +69,10 @@ struct Story {
     var gravity: (rank: Int, size: Int) {
       let size = outage?.failures.count ?? incident.sighting?.statedFailures ?? 0
       guard kind != .interruption else { return (-1, size) }
-      guard kind == .present || outage?.countsRequests == true || incident.sighting != nil || incident.kind == .down else {
+      guard
+        kind == .present || outage?.countsRequests == true || incident.sighting != nil
+          || incident.kind == .down
+      else {
         return (0, size)
       }
       return switch incident.kind {
@@ -91,7 +94,8 @@ struct Story {
     guard !interruptions.isEmpty else { return nil }
     let failed = interruptions.compactMap(\.outage?.failedRequests).reduce(0, +)
     let count = Phrase.count(interruptions.count, "interruption")
-    return "Also \(count) while a service started" + (failed > 0 ? ", with \(Phrase.count(failed, "failed request"))." : ".")
+    return "Also \(count) while a service started"
+      + (failed > 0 ? ", with \(Phrase.count(failed, "failed request"))." : ".")
   }
 
   /// The events that a chart shades.

@@ -13,7 +13,9 @@ extension TriageReport {
   package func sightings(at now: Timestamp, isObserved: (FoundCause) -> Bool) -> [Sighting] {
     guard assessment.verdict == .faulty else { return [] }
     return Story(self).incidents.filter { event in event.kind == .present }.map { event in
-      let time = event.outage?.last ?? (event.incident.kind == .down ? now : event.group?.extent.last.time ?? now)
+      let time =
+        event.outage?.last
+        ?? (event.incident.kind == .down ? now : event.group?.extent.last.time ?? now)
       var sighting = Sighting(of: event.incident.root, first: time, last: time)
       sighting.kind = event.incident.kind
       sighting.line = event.line?.evidence

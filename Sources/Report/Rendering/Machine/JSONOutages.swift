@@ -29,7 +29,8 @@ enum JSONOutages {
   private static func remembered(of past: Incident) -> JSONOutput {
     guard let sighting = past.sighting else { return .null }
     return .members([
-      "line": .optional((sighting.line ?? past.outage?.line?.evidence)?.text), "place": .optional(sighting.place),
+      "line": .optional((sighting.line ?? past.outage?.line?.evidence)?.text),
+      "place": .optional(sighting.place),
       "change": .optional(sighting.change?.place),
       "changedLines": .strings(sighting.change?.rows.map(\.text) ?? []),
       "failures": .integer(past.outage?.failures.count ?? sighting.statedFailures ?? 0),

@@ -15,7 +15,8 @@ extension ReportPage {
     guard let gravest = past.max(by: { $0.gravity < $1.gravity }) else { return headline }
     let others = past.count > 1 ? " (and \(Phrase.count(past.count - 1, "other incident")))" : ""
     // Without a cause, the damage says more than the way in which it ended.
-    let isUnexplained = gravest.incident.sighting?.line == nil && gravest.incident.basis == .restarted
+    let isUnexplained =
+      gravest.incident.sighting?.line == nil && gravest.incident.basis == .restarted
     let earlier =
       (isUnexplained ? gravest.size.first ?? gravest.headline : gravest.headline) + others
     guard answer.verdict != .recovered else { return earlier }
@@ -47,7 +48,8 @@ extension ReportPage {
     return Block.paragraphs(state) + [
       .table(columns: ["period", "affected", "cause", "end"], rows: rows)
     ]
-      + Block.paragraphs(more, .faint) + Block.paragraphs(story.interruptionsNote ?? "", .faint) + older
+      + Block.paragraphs(more, .faint) + Block.paragraphs(story.interruptionsNote ?? "", .faint)
+      + older
   }
 
   private func affected(by event: Story.Event) -> String {
@@ -111,7 +113,9 @@ extension ReportPage {
   private func evidence(of event: Story.Event, quoted: inout Set<String>) -> [Block] {
     var blocks: [Block] = []
     if var line = event.line?.evidence, let text = event.lineText(width: Self.quoteWidth) {
-      let context = Block.details(summary: "The lines around it", [.quote(line.around?.marked.map { logged in LogExcerpt.of(logged) } ?? text, of: line)])
+      let context = Block.details(
+        summary: "The lines around it",
+        [.quote(line.around?.marked.map { logged in LogExcerpt.of(logged) } ?? text, of: line)])
       let hasContext = line.around.take() != nil
       blocks = [.quote(text, of: line)] + (hasContext ? [context] : [])
     }

@@ -24,7 +24,9 @@ struct TerminalStory {
     let events = past.isEmpty ? story.interruptions : past
     guard !events.isEmpty else { return }
     // The newest one is what the reader has just seen.
-    let byGravity = events.indices.dropLast().reversed().sorted { left, right in events[left].gravity > events[right].gravity }
+    let byGravity = events.indices.dropLast().reversed().sorted { left, right in
+      events[left].gravity > events[right].gravity
+    }
     let shown = byGravity.prefix(Self.maxEvents - 1).sorted() + [events.count - 1]
     page.blank()
     for event in shown.map({ index in events[index] }) {
@@ -57,8 +59,10 @@ struct TerminalStory {
     guard let latest = events.last else { return }
     let roots = Phrase.list(Set(events.map(\.incident.root)).sorted(), max: 2)
     let isOneCrash = events.count == 1 && latest.incident.kind == .down && latest.outage == nil
-    let subject = isOneCrash ? latest.headline : "\(Phrase.count(events.count, "incident")) of \(roots)"
-    let end = events.compactMap(\.last).max().map { time in ", until \(Phrase.timeOfDay(time))" } ?? ""
+    let subject =
+      isOneCrash ? latest.headline : "\(Phrase.count(events.count, "incident")) of \(roots)"
+    let end =
+      events.compactMap(\.last).max().map { time in ", until \(Phrase.timeOfDay(time))" } ?? ""
     page.remark("earlier", .faint, "\(subject)\(end) (--verbose)")
   }
 

@@ -36,7 +36,9 @@ package struct StampedLog: Sendable {
       guard let stamp = Self.time(of: line) else { return nil }
       let text = line.drop { byte in byte != 0x20 }.dropFirst()
       return text.withUnsafeBytes { buffer in
-        let event = interpreter.event(of: ByteText(buffer)) { record in record.time = stamp.nanoseconds }
+        let event = interpreter.event(of: ByteText(buffer)) { record in
+          record.time = stamp.nanoseconds
+        }
         observe(event)
         return Line(text, at: stamp, event)
       }

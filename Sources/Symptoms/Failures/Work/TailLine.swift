@@ -62,7 +62,9 @@ package struct RecentLog: Sendable {
 
   package init(_ log: [UInt8], _ index: RuleIndex? = nil) {
     var activity = Activity()
-    lines = StampedLog(Array(log.suffix(256 << 10)), index).last(1000) { event in activity.take(event) }
+    lines = StampedLog(Array(log.suffix(256 << 10)), index).last(1000) { event in
+      activity.take(event)
+    }
     history = WorkHistory(activity)
   }
 }

@@ -40,7 +40,9 @@ struct ConcurrentFaults {
     let wordings = faults.map { fault in
       // One error that names each route is still one error.
       let routeWords = Set(fault.routes.flatMap(WorkSign.words))
-      let own = zip(errors, leastDistances).filter { error, least in least != nil && error.distance(to: fault) == least }
+      let own = zip(errors, leastDistances).filter { error, least in
+        least != nil && error.distance(to: fault) == least
+      }
       return Set(own.map { error, _ in error.words.subtracting(routeWords) })
     }
     return wordings.allSatisfy { own in

@@ -40,7 +40,8 @@ extension [FailedWork] {
 
   /// One list for each route, the largest first.
   var byRoute: [[FailedWork]] {
-    let lists = Dictionary(grouping: self, by: \.route).sorted { left, right in left.key < right.key }
+    let lists = Dictionary(grouping: self, by: \.route).sorted { left, right in left.key < right.key
+    }
     return lists.map(\.value).sorted { left, right in left.total > right.total }
   }
 }

@@ -149,7 +149,8 @@ struct GapPeriods {
     else { return gap }
     var seen = gap
     seen.first.time = lost.upperBound
-    guard let seconds = seen.seconds, let whole = gap.seconds, seconds > OutagePolicy.minStall else { return nil }
+    guard let seconds = seen.seconds, let whole = gap.seconds, seconds > OutagePolicy.minStall
+    else { return nil }
     seen.count = Int(Double(gap.count) * seconds / whole)
     return seen.count >= OutagePolicy.minMissedWork ? seen : nil
   }

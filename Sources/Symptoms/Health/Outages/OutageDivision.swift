@@ -37,7 +37,9 @@ struct OutageDivision {
     let groups = brief.overlapping(within: OutagePolicy.lag, by: \.self)
     let moments = groups.compactMap(Burst.init(spanning:)).filter { moment in
       let isLast = moment.last.time == whole.last
-      let hasEnded = whole.status != .ongoing || !isLast || activity.answered > moment.last.successes + moment.count
+      let hasEnded =
+        whole.status != .ongoing || !isLast
+        || activity.answered > moment.last.successes + moment.count
       return hasEnded && Self.isBrief(moment) && moment.count >= HealthPolicy.minRepeats
         && 2 * moment.count >= failures(of: moment).total
     }
@@ -60,7 +62,8 @@ struct OutageDivision {
 
   /// Gateway errors just after a deployment are its own too, also on a route that failed before it.
   private static func isCaused(_ share: FailedWork, by deployment: Burst) -> Bool {
-    share.isGatewayError && deployment.first.seconds(since: share.failures.first) ?? 0 <= OutagePolicy.streamSkew
+    share.isGatewayError
+      && deployment.first.seconds(since: share.failures.first) ?? 0 <= OutagePolicy.streamSkew
       && share.failures.last.seconds(since: deployment.last) ?? 0 <= HealthPolicy.sameEvent
   }
 

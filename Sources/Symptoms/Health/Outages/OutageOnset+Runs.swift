@@ -11,7 +11,8 @@ extension OutageOnset {
   /// Whether it is a deployment or a first start, and took no longer than those do.
   var isInterruption: Bool {
     guard let first = outage.first, let last = outage.last, isDeployment else { return false }
-    let isBrief = outage.countsRequests && last.seconds(since: first) <= OutagePolicy.maxInterruption
+    let isBrief =
+      outage.countsRequests && last.seconds(since: first) <= OutagePolicy.maxInterruption
     // A log that began before the failures shows that no repair has replaced its container.
     let isFirstRun = outage.restarted.compactMap(service).contains { service in
       service.log.start?.seconds(since: first) ?? .infinity <= OutagePolicy.lead
@@ -43,7 +44,8 @@ extension OutageOnset {
   }
 
   func isLooping(_ service: ServiceTimeline) -> Bool {
-    service.starts.contains { start in start.count >= HealthPolicy.minLoopStarts && isDuring(start) }
+    service.starts.contains { start in start.count >= HealthPolicy.minLoopStarts && isDuring(start)
+    }
   }
 
   func isDuring(_ start: Burst) -> Bool {
@@ -54,7 +56,10 @@ extension OutageOnset {
   func endedAtOnset(_ service: ServiceTimeline, isRestarted: Bool) -> Bool {
     guard let first = outage.first, !service.isFinishedJob else { return false }
     // A proxy that logs the failures was running, however shortly before it had been replaced.
-    if service.isProxy, outage.kind == .failed, outage.services.contains(service.name), !isRestarted { return false }
+    if service.isProxy, outage.kind == .failed, outage.services.contains(service.name), !isRestarted
+    {
+      return false
+    }
     // An end before the last failure of another outage belongs to that one.
     let pauses = neighbors.compactMap { other in outage.failures.first.seconds(since: other.last) }
     let lead = pauses.filter { pause in pause >= 0 }.reduce(OutagePolicy.lead, min)

@@ -74,7 +74,9 @@ struct OutageOnset {
       }
       let own = every.filter { isDuring($0) }
       if let last = own.compactMap(\.last.time).max() { starts.append((service, last)) }
-      if isLooping(service) || endedAtOnset(service, isRestarted: !own.isEmpty) { ended.append(service) }
+      if isLooping(service) || endedAtOnset(service, isRestarted: !own.isEmpty) {
+        ended.append(service)
+      }
     }
     self.outage.restarted = starts.sorted { $0.time < $1.time }.map(\.service.name)
     lines = withoutErrorsOfRepair(newLines(among: all, read)).sorted {
@@ -266,7 +268,8 @@ extension ServiceTimeline {
     // A kind may have begun in the log of an earlier container.
     let isLatest = kind.bursts.kept.dropFirst().last?.first == place
     let evidence = Evidence(
-      source: isLatest ? kind.latest?.source ?? kind.source : kind.source, line: place.line, time: place.time, text: message(of: kind))
+      source: isLatest ? kind.latest?.source ?? kind.source : kind.source, line: place.line,
+      time: place.time, text: message(of: kind))
     return DecisiveLine(service: name, evidence: evidence)
   }
 }

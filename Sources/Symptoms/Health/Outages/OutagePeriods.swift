@@ -20,13 +20,15 @@ package struct OutagePeriods {
 
   /// Finds the periods of work; the user may accept waiting work by its id and its root.
   package init(
-    _ present: [ServiceTimeline], withDeletedLogs whole: [ServiceTimeline]? = nil, now: Timestamp?, read: @escaping LineReader,
+    _ present: [ServiceTimeline], withDeletedLogs whole: [ServiceTimeline]? = nil, now: Timestamp?,
+    read: @escaping LineReader,
     isIgnored: (_ id: String, _ root: String) -> Bool
   ) {
     self.present = present
     services = whole ?? present
     self.read = read
-    let all = onsets(of: outagesOfWork(now: now).compactMap(endedWithItsContainer).flatMap(dividedByFault))
+    let all = onsets(
+      of: outagesOfWork(now: now).compactMap(endedWithItsContainer).flatMap(dividedByFault))
     ofWork = all.filter { period in
       !period.outage.isOfWaiting
         || !isIgnored(period.outage.id, RootSearch.incident(of: period).root)
@@ -42,7 +44,9 @@ package struct OutagePeriods {
     let deletedRecords = whole.activity.records - own.activity.records
     guard deletedRecords > 0, own.replicas.isEmpty || !outage.isOfWaiting else { return outage }
     // A gap has no end until the present container has done some work.
-    if outage.measure == .gap { return outage.failures.first.record > deletedRecords ? outage : nil }
+    if outage.measure == .gap {
+      return outage.failures.first.record > deletedRecords ? outage : nil
+    }
     var result = outage
     if outage.failures.last.record <= deletedRecords { result.status = .over }
     return result

@@ -59,7 +59,9 @@ struct SuccessiveFaults {
   }
 
   private static func halves(of work: [FailedWork], at time: Timestamp) -> [[FailedWork]] {
-    let earlier = work.prefix { share in time.seconds(since: share.failures.first.time ?? time) > OutagePolicy.streamSkew }
+    let earlier = work.prefix { share in
+      time.seconds(since: share.failures.first.time ?? time) > OutagePolicy.streamSkew
+    }
     return [Array(earlier), Array(work.dropFirst(earlier.count))]
   }
 }

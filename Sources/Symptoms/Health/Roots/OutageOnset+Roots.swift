@@ -184,7 +184,9 @@ extension OutageOnset {
   /// The root's own line, else one that names it, else the refusal that one of its servers logged.
   func line(about root: String) -> DecisiveLine? {
     // That a program was stopped says less than the exception which kept it from starting again.
-    let raised = lines.first { line in line.name == root && line.symptom.isException && line.symptom.isSeries }
+    let raised = lines.first { line in
+      line.name == root && line.symptom.isException && line.symptom.isSeries
+    }
     if outage.kind == .down, let raised { return raised.decisive }
     if let line = outage.line ?? waits.first(where: { $0.service == root }) { return line }
     // The error of a client says more than one remark of its server.

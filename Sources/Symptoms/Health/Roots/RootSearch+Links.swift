@@ -87,7 +87,9 @@ extension RootSearch {
   private func explains(_ dependency: TroubledService, _ service: TroubledService) -> Bool {
     guard links[dependency.name]?.role != .witness else { return false }
     // A server that refuses requests works, and the error of its client says why.
-    if dependency.isUp, dependency.symptom?.kind == .refusedRequests, service.logsOwnError { return false }
+    if dependency.isUp, dependency.symptom?.kind == .refusedRequests, service.logsOwnError {
+      return false
+    }
     if service.mayBeBlocked, dependency.leadsOutage { return true }
     let isAsSevere = dependency.severity >= min(service.severity, .failing)
     let lead = service.since.flatMap { dependency.since?.seconds(since: $0) } ?? 0
@@ -106,7 +108,9 @@ extension RootSearch {
   mutating func linkServersOfFailingClients() {
     for client in ordered {
       for server in client.dependencies.sorted().compactMap({ services[$0] }) where server.isUp {
-        guard let symptom = server.symptom, symptom.isAboutClient || symptom.isRoutine else {
+        guard let symptom = server.symptom else { continue }
+        let refusesClient = symptom.kind == .refusedRequests && client.logsOwnError
+        guard symptom.isAboutClient || symptom.isRoutine || refusesClient else {
           continue
         }
         link(server, to: client, .witness)

@@ -142,7 +142,10 @@ struct TroubledService {
 
   /// Whether it is an application that logs errors, and not only its requests.
   var logsOwnError: Bool {
-    !timeline.isProxy && timeline.symptoms.contains { own in own.kind == .line && own.level >= .error && own.isSeries }
+    !timeline.isProxy
+      && timeline.symptoms.contains { own in
+        own.kind == .line && own.level >= .error && own.isSeries
+      }
   }
 
   /// Whether it raises an exception in which nothing points to a peer.

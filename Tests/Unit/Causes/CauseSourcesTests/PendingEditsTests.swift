@@ -30,7 +30,9 @@ import Testing
     (40, "main.py: division by zero", []), (60, "division by zero", []),
     (60, "main.py: division by zero", ["api still runs the old main.py"]),
   ])
-  func aFileSavedAfterTheBuildExplainsOnlyAnErrorThatLeadsToIt(saved: Int, error: String, titles: [String]) {
+  func aFileSavedAfterTheBuildExplainsOnlyAnErrorThatLeadsToIt(
+    saved: Int, error: String, titles: [String]
+  ) {
     var stack = SourceStack("api: {build: .}")
     stack.add("api")
     var known = Workspace.Service()

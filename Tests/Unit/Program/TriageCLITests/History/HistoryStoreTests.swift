@@ -1,5 +1,4 @@
 import Basics
-@testable import Collecting
 import Dispatch
 import Docker
 import Findings
@@ -7,6 +6,8 @@ import Foundation
 import Intake
 import TestSupport
 import Testing
+
+@testable import Collecting
 
 @Suite struct HistoryStoreTests {
   private let folder: TemporaryFolder
@@ -24,7 +25,8 @@ import Testing
   }
 
   private static func container(in folder: String) throws -> ContainerInspection {
-    let json = #"[{"Id":"c1","Name":"/api","State":{"Status":"running"},"Config":{"Labels":\#(labels(in: folder))}}]"#
+    let json =
+      #"[{"Id":"c1","Name":"/api","State":{"Status":"running"},"Config":{"Labels":\#(labels(in: folder))}}]"#
     return try #require(try ContainerInspection.list(json: Array(json.utf8)).first)
   }
 
@@ -103,8 +105,10 @@ import Testing
 
   @Test(arguments: [("/srv/shop", true), ("/home/shop", false)])
   func theEventsOfAnotherFolderAreLeftOut(origin: String, isKept: Bool) throws {
-    let event = #"{"Type":"container","Action":"die","Actor":{"ID":"c0","Attributes":\#(Self.labels(in: origin))}}"#
-    let kept = EngineMembers.events(Array(event.utf8), inFoldersOf: [try Self.container(in: "/srv/shop")])
+    let event =
+      #"{"Type":"container","Action":"die","Actor":{"ID":"c0","Attributes":\#(Self.labels(in: origin))}}"#
+    let kept = EngineMembers.events(
+      Array(event.utf8), inFoldersOf: [try Self.container(in: "/srv/shop")])
     #expect(kept.isEmpty != isKept)
   }
 
@@ -129,12 +133,15 @@ import Testing
   }
 
   @Test(arguments: [(5, true), (Int.max, false)])
-  func theFirstVersionIsConvertedUnlessItsCountsCouldOverflow(count: Int, isConverted: Bool) throws {
+  func theFirstVersionIsConvertedUnlessItsCountsCouldOverflow(count: Int, isConverted: Bool) throws
+  {
     keep("c1")
     try folder.write("former.json", Self.firstVersion(count: count))
-    try folder.shell("for own in logtriage/history/*-shop; do rm -r $own; mv former.json ${own%-shop}.json; done")
+    try folder.shell(
+      "for own in logtriage/history/*-shop; do rm -r $own; mv former.json ${own%-shop}.json; done")
     let index = try #require(store.index())
-    let errors = index.logs.compactMap { entry in store.log(entry.id) }.flatMap(\.activity.errors.all)
+    let errors = index.logs.compactMap { entry in store.log(entry.id) }.flatMap(
+      \.activity.errors.all)
     #expect(index.sightings.map(\.fact?.text) == (isConverted ? ["api fails"] : []))
     #expect(errors.map(\.key.id) == (isConverted ? ["e12ab"] : []))
   }

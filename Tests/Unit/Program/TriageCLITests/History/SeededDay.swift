@@ -43,7 +43,8 @@ struct SeededDay {
     for error in Self.errors {
       if dice.below(2) == 0 { deploy(&containers) }
       let period = now..<now + 36 + dice.below(20)
-      faults.append(Fault(route: Self.routes[dice.below(3)], error: error, status: 500, period: period))
+      faults.append(
+        Fault(route: Self.routes[dice.below(3)], error: error, status: 500, period: period))
       now = period.upperBound
       if dice.below(3) > 0 { deploy(&containers) }
       now += 20 + dice.below(30)
@@ -57,13 +58,16 @@ struct SeededDay {
     let route = Self.routes[second % Self.routes.count]
     func access(_ status: Int) -> String { #"10.0.0.1 - - "GET \#(route) HTTP/1.1" \#(status) 15"# }
     guard let container = containers.first(where: { own in own.period.contains(second) }) else {
-      let refusal = "[error] 7#7: *1 connect() failed (111: Connection refused) while connecting to upstream"
+      let refusal =
+        "[error] 7#7: *1 connect() failed (111: Connection refused) while connecting to upstream"
       lines += [(second, "proxy", refusal), (second, "proxy", access(502))]
-      return interrupted += 1
+      interrupted += 1
+      return
     }
     if container.period.first == second { lines.append((second, "api", "listening on :8000")) }
     var status = 200
-    for (index, fault) in faults.enumerated() where fault.route == route && fault.period.contains(second) {
+    for (index, fault) in faults.enumerated()
+    where fault.route == route && fault.period.contains(second) {
       lines.append((second, "api", "ERROR " + fault.error))
       status = fault.status
       failures[index] += 1
@@ -89,7 +93,10 @@ struct SeededDay {
        "Config":{"Image":"\(service)","Labels":{"com.docker.compose.project":"shop","com.docker.compose.service":"\(service)"}}}
       """
     }
-    let both = [describe("proxy", id: 0, since: 0), describe("api", id: api.number, since: api.period.lowerBound)]
+    let both = [
+      describe("proxy", id: 0, since: 0),
+      describe("api", id: api.number, since: api.period.lowerBound),
+    ]
     return Array("[\(both.joined(separator: ","))]".utf8)
   }
 }

@@ -38,7 +38,8 @@ import WeaviateTriage
   private func rows(_ incidents: [Incident]) -> [String] {
     incidents.map { incident in
       let period = Phrase.period(incident.since, incident.until, showsDay: false) ?? ""
-      return "\(period) \(incident.outage?.failedRequests ?? 0) \(incident.root): \(incident.cause.text)"
+      return
+        "\(period) \(incident.outage?.failedRequests ?? 0) \(incident.root): \(incident.cause.text)"
     }.sorted()
   }
 
@@ -59,6 +60,7 @@ import WeaviateTriage
     for (outage, fault) in zip(outages, day.faults) {
       #expect(outage?.line?.evidence.text.contains(fault.error) == true)
     }
-    #expect(remembered.interruptions.compactMap(\.outage?.failedRequests).reduce(0, +) == day.interrupted)
+    #expect(
+      remembered.interruptions.compactMap(\.outage?.failedRequests).reduce(0, +) == day.interrupted)
   }
 }

@@ -34,7 +34,8 @@ import Testing
 
   private func departure(from before: [TailLine], to after: [TailLine]) -> String? {
     Deviations(
-      service: "api", good: state(0, before), log: after, history: history(of: after), changes: [], changed: time(100),
+      service: "api", good: state(0, before), log: after, history: history(of: after), changes: [],
+      changed: time(100),
       settled: time(100), now: time(160)
     ).first?.phrase
   }
@@ -67,8 +68,11 @@ import Testing
   private func hasSucceeded(_ lines: [TailLine], hasCrashed: Bool = false) -> Bool? {
     let good = UsualActivity(
       requests("/a", 200, at: 0..<2) + log("sent", at: 2..<20), now: time(20))
-    return FailingWork(log: lines, history: history(of: lines), good: good, hasCrashed: hasCrashed, banner: nil, now: time(160))
-      .hasSucceeded(since: time(100))
+    return FailingWork(
+      log: lines, history: history(of: lines), good: good, hasCrashed: hasCrashed, banner: nil,
+      now: time(160)
+    )
+    .hasSucceeded(since: time(100))
   }
 
   @Test(arguments: [("/a", 100..<110, true), ("/b", 100..<110, false), ("/a", 90..<101, false)])
