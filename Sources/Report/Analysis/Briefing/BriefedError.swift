@@ -86,15 +86,16 @@ struct ErrorLeads {
   let named: [Lead]
   let byWords: [Lead]
 
-  init(_ error: BriefedError, _ reader: PassageReader, _ sources: ProjectSources) {
-    let passage = error.passage(by: reader)
+  init(_ error: BriefedError, _ passage: LogPassage?, _ sources: ProjectSources) {
     self.error = error
     self.passage = passage
-    lines = passage.map { passage in passage.core.map { index in passage.lines[index] } } ?? []
+    lines = passage?.coreLines ?? []
     named = sources.files(namedIn: lines)
     byWords = WordSearch(sources).leads(
       for: error.messages(in: passage), routes: error.routes, namedFiles: Set(named.map(\.file)))
   }
 
-  var positions: [Lead] { named.filter { lead in lead.kind == .position } }
+  var positions: [Lead] {
+    named.filter { lead in lead.kind == .position || lead.kind == .movedPosition }
+  }
 }

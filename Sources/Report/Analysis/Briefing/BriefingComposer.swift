@@ -5,6 +5,7 @@ import Diagnosis
 package import Findings
 import Intake
 import Places
+import Platform
 import ReportModel
 
 extension BundleReading {
@@ -64,7 +65,8 @@ private struct BriefingComposer {
     }.map(search.leads)
     let setup = ServiceSetup(for: first, search)
     let named = first.positions + first.named.filter { lead in lead.kind == .namedFile }
-    let best = Array(named.prefix(1) + first.byWords.prefix(1))
+    let defined = first.byWords.filter { lead in lead.kind == .definition }
+    let best = Array([named.prefix(1), first.byWords.prefix(1), defined.prefix(1)].joined())
     let ranks: [[Excerpt]] = [
       log(of: first, .error), requested, markedLines,
       excerpts(at: named.prefix(2), count: Self.function),
@@ -79,7 +81,9 @@ private struct BriefingComposer {
       best.map { lead in quoting.excerpt(.lead, of: lead.file, count: Self.function, lead.reason) },
       peers(of: first, setup), setup.configuration,
       names(in: [setup.context].compactMap(\.self) + best.map(\.file).map(ImagePath.parent)),
-      excerpts(at: best, count: Self.page), log(of: first, .log), composeFiles,
+      excerpts(at: best, count: Self.page),
+      excerpts(at: named.dropFirst().prefix(10), count: 2 * Self.function), log(of: first, .log),
+      composeFiles,
     ]
     return Array(ranks.joined())
   }
@@ -142,7 +146,8 @@ private struct BriefingComposer {
   }
 
   private var composeFiles: [Excerpt] {
-    (search.project.compose?.files ?? []).prefix(3).map { file in
+    let unused = sources.paths.filter { path in path.matches(glob: "*compose*.y*ml") }
+    return (search.project.compose?.files ?? unused).prefix(3).map { file in
       quoting.excerpt(.setup, of: file, count: 2 * Self.page, "defines the services")
     }
   }
@@ -225,6 +230,7 @@ extension Lead {
   fileprivate var reason: String {
     switch kind {
     case .position, .launcher: "the error names line \(line ?? 1)"
+    case .movedPosition: "the trace quotes line \(line ?? 1)"
     case .namedFile: "the log names this file"
     case .words: "line \(line ?? 1) has words of the error"
     case .definition: "line \(line ?? 1) defines \(word)"

@@ -22,27 +22,34 @@ extension BundleReading {
       project = intake.project
       outcome.report.notes.append("Used the sources of project \(name) too (off: --no-project).")
     }
-    guard let error = search.errors.first, search.scope(of: error)?.isEmpty != true else { return }
-    addPlace(of: error, search)
+    guard let error = search.errors.first else { return }
+    if error.failedStep != nil { return addPlaces(ofFailedStep: error, search) }
+    let hasFrame = report.code.contains { code in code.service == error.service }
+    if hasFrame || search.scope(of: error)?.isEmpty != true { addPlace(of: error, search) }
+  }
+
+  /// Adds the source line to the instruction, unless a rule has an edit.
+  private mutating func addPlaces(ofFailedStep error: BriefedError, _ search: ErrorSearch) {
+    let assessment = outcome.report.assessment
+    guard let cause = assessment.causes.first, assessment.remedies.first?.patch == nil else {
+      return
+    }
+    let leads = search.leads(of: error)
+    // Two packages conflict with each other, whereas a compiler's first error stands alone.
+    let places = leads.bestPlaces.compactMap(search.place).prefix(leads.positions.isEmpty ? 2 : 1)
+    let shown = cause.places.map(\.file)
+    outcome.report.assessment.causes[0].places += places.filter { place in
+      !shown.contains(place.file)
+    }
   }
 
   private mutating func addPlace(of error: BriefedError, _ search: ErrorSearch) {
     let report = outcome.report
-    if error.failedStep != nil {
-      let place = search.leads(of: error).bestPlaces.firstResult(search.place)
-      guard
-        !report.assessment.causes[0].places.contains(where: { known in known.file == place?.file }),
-        report.assessment.remedies.first?.patch == nil
-      else { return }
-      outcome.report.assessment.causes[0].places += [place].compactMap(\.self)
-      return
-    }
     let isExplained = report.assessment.causes.contains { cause in
       cause.incident == error.service && !cause.places.isEmpty
     }
     guard !isExplained, report.assessment.remedies.first?.edits.isEmpty != false,
-      let index = report.decisive.firstIndex(where: { line in line.service == error.service }),
-      report.decisive[index].places.isEmpty
+      let index = report.decisive.firstIndex(where: { line in line.service == error.service })
     else { return }
     let leads = search.leads(of: error)
     for launcher in leads.named where launcher.kind == .launcher {
@@ -55,6 +62,7 @@ extension BundleReading {
       outcome.report.code[position].file = place.file
       outcome.report.code[position].text = code.text ?? place.text.trimmingBlanks
     }
+    guard report.decisive[index].places.isEmpty else { return }
     let code = outcome.report.code.first { code in code.service == error.service && code.file != nil
     }
     let best = code == nil ? leads.bestPlaces : leads.placesBesideFrame(in: search.project.sources)
@@ -104,7 +112,8 @@ extension ErrorLeads {
           && literals.contains(where: code(lead).containsBytes)
       }
     }
-    return callers
+    let moved = positions.prefix(1).filter { lead in lead.kind == .movedPosition }
+    return moved + callers
       + byWords.prefix(3).filter { lead in lead.kind == .definition && lead.isDistinct }
   }
 }
@@ -121,6 +130,7 @@ extension ErrorSearch {
     let note =
       switch lead.kind {
       case .position, .namedFile, .launcher: "the error names this line"
+      case .movedPosition: "the trace quotes this line"
       case .words: "the error message has this text"
       case .definition: "the error names what is defined here"
       }

@@ -58,8 +58,16 @@ final class ErrorSearch {
   }
 
   func leads(of error: BriefedError) -> ErrorLeads {
-    project.sources.scope = scope(of: error)
-    return ErrorLeads(error, reader, project.sources)
+    let passage = error.passage(by: reader)
+    let sources = project.sources
+    sources.scope = nil
+    // A pulled image may have been built from this project elsewhere, which its frames show.
+    let isPulled = service(named: error.service).map { service in service.build == nil } ?? false
+    let frames = isPulled ? sources.files(namedIn: passage?.coreLines ?? []) : []
+    if !frames.contains(where: { lead in lead.line != nil && lead.isDistinct }) {
+      sources.scope = scope(of: error)
+    }
+    return ErrorLeads(error, passage, sources)
   }
 
   /// Whether a frame, a path, a message or a build step is the project's, and no frame contradicts that.

@@ -34,8 +34,16 @@ struct LogPassage {
   }
 
   init(records: [ViewedRecord], own: Int, quoting quote: String) {
-    let texts = records.enumerated().map { index, record in
-      record.shortText(index == own ? Self.maxRecordBytes : Self.maxNeighbourBytes)
+    // A logger's message and its trace may be two records.
+    let next = records.dropFirst(own + 1).first
+    let isTraceNext = !records[own].text.contains(0x0A) && next?.text.contains(0x0A) == true
+    var texts = records.enumerated().map { index, record in
+      let isOwn = index == own || (index == own + 1 && isTraceNext)
+      return record.shortText(isOwn ? Self.maxRecordBytes : Self.maxNeighbourBytes)
+    }
+    if isTraceNext {
+      let trace = texts.remove(at: own + 1)
+      texts[own] += "\n" + trace
     }
     self.init(records: texts, own: own, quoting: quote)
   }
@@ -83,6 +91,8 @@ struct LogPassage {
     let telling = rest.distinct().filter { index in !isOfLibrary(index) }
     return (own.prefix(5) + telling).distinct { index in lines[index] }
   }
+
+  var coreLines: [String] { core.map { index in lines[index] } }
 
   /// The indices of the lines around the error, the nearest first, and one of each wording.
   var surroundings: [Int] {

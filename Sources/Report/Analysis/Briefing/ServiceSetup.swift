@@ -36,7 +36,7 @@ struct ServiceSetup {
       ?? file.flatMap { file in compose?.service(madeFrom: file) }
     if let standalone = search.evidence.workspace?.services[leads.error.service]?.standaloneBuild {
       build = standalone
-    } else if let service {
+    } else if let service, service.build != nil || !leads.positions.contains(where: \.isDistinct) {
       build = compose?.buildOptions(of: service)
     } else {
       let above = sources.paths.last { path in
@@ -47,8 +47,8 @@ struct ServiceSetup {
       }
     }
     sources.scope =
-      service.flatMap { service in compose?.sourcePaths(of: service) }
-      ?? [build?.context].compactMap(\.self)
+      [build?.context].compactMap(\.self)
+      + (service.flatMap { service in compose?.sourcePaths(of: service) } ?? [])
     // A context that holds several services has the files of each beside its Dockerfile.
     let home = build?.dockerfile.folderPrefix ?? ""
     let own = sources.paths.filter { path in sources.isInScope(path) && !ProjectSources.isTest(path)

@@ -63,6 +63,9 @@ extension ProjectSources {
         return Lead(kind: .namedFile, file: path, isDistinct: depth > 2)
       }
       let isQuoted = code.count > 10 && logged.contains(code.trimmingBlanks)
+      if !isQuoted, let moved = line(near: number, of: path, among: logged) {
+        return Lead(kind: .movedPosition, file: path, line: moved, isDistinct: true)
+      }
       let isDistinct = isQuoted || depth > 2 || (depth == 2 && !Self.hasUsualName(path))
       return Lead.isLauncher(code)
         ? Lead(kind: .launcher, file: path, line: number, isDistinct: isDistinct)
@@ -76,6 +79,16 @@ extension ProjectSources {
       frame.path.first == "/" && !frame.isOfLibrary && !Self.isCompiled(frame.path)
     }
     return !frames.isEmpty && frames.allSatisfy { frame in file(at: frame.path) == nil }
+  }
+
+  /// The nearest line whose text the log quotes, where the file was edited after the error.
+  private func line(near number: Int, of path: String, among logged: Set<String>) -> Int? {
+    guard path.hasSuffix(".py"), !logged.contains(line(number, of: path)?.trimmingBlanks ?? "")
+    else { return nil }
+    return (1...100).flatMap { distance in [number - distance, number + distance] }.first { other in
+      let code = line(other, of: path)?.trimmingBlanks ?? ""
+      return code.count > 20 && logged.contains(code)
+    }
   }
 
   private static func hasUsualName(_ path: String) -> Bool {

@@ -5,6 +5,8 @@ package struct Lead: Equatable {
   package enum Kind {
     /// A frame of a trace, or the position of a compiler's error.
     case position
+    /// The line that a frame quotes, which has another number by now.
+    case movedPosition
     case namedFile
     /// A frame that shows the project, but not the place.
     case launcher

@@ -20,10 +20,16 @@ struct SearchedWord {
         phrases(in: message) + pins(in: message) + Term.all(in: message).flatMap(spellings)
       words +=
         index == 0
-        ? found : found.map { word in SearchedWord(text: word.text, weight: word.weight / 2) }
+        ? found : found.map { word in word.fromOuterMessage }
     }
     let ranked = words.sorted { one, other in one.weight > other.weight }.distinct(by: \.text)
     return Array(ranked.filter(\.isSpecific).prefix(maxCount))
+  }
+
+  /// An inner exception often says only `Connection refused`, and an outer one the address.
+  private var fromOuterMessage: SearchedWord {
+    let isAddress = text.split(separator: ":").dropFirst().last?.allSatisfy(\.isNumber) == true
+    return isAddress ? self : SearchedWord(text: text, weight: weight / 2)
   }
 
   private var isSpecific: Bool {

@@ -90,6 +90,23 @@ import Testing
     #expect(try report(log.joined(separator: "\n")).contains("api/tools.py:2"))
   }
 
+  @Test(arguments: [("return table[name]", true), ("return somebody[other]", false)])
+  func aPulledImageHasTheSourcesThatItsTraceQuotes(code: String, isOwn: Bool) throws {
+    try project.save("compose.yaml", "services:\n  api:\n    image: shop\n")
+    let lines = [
+      "Traceback (most recent call last):", "  File \"/app/tools.py\", line 2, in need",
+      "    " + code, "KeyError: 7",
+    ]
+    let text = try prompt(lines.map { line in "api-1  | " + line }.joined(separator: "\n"))
+    #expect(text.contains("# the end") == isOwn, "\(text)")
+  }
+
+  @Test func aFrameIsFollowedIntoAnEditedFile() throws {
+    try project.save(
+      "api/shop.py", String(repeating: "pass\n", count: 90) + "rate = need(\"tariff_zone\")\n")
+    #expect(try report(Self.trace).contains("api/shop.py:91"))
+  }
+
   @Test func theLogOfAnotherProjectGetsAReasonAndNoFile() throws {
     let text = try prompt(
       "blog-1  | TypeError: no 'tariff_zone'\nblog-1  |     at open (/app/blog.js:1:6)")
