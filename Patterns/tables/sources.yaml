@@ -43,11 +43,15 @@
 - name: defining
   words: [class, struct, interface, enum, record, def, func, fn, function, model, TABLE, EXISTS]
 
+# RouteSearch: what a line has that declares a route.
+- name: routing
+  words: ["app.", "outer.", "Router(", "Mapping(", "route(", "Route", "Blueprint(", "Handle", ".Map", ".GET(", ".POST(", "Path("]
+
 # ServiceSetup
 - name: configuration
   words: ["application*.yml", "application*.yaml", "application*.properties", "appsettings*.json", settings.py,
     "config.*", "next.config.*", "vite.config.*", "nuxt.config.*", tsconfig.json, "nginx*.conf", database.yml,
-    pom.xml, "build.gradle*", "*.csproj"]
+    pom.xml, "build.gradle*", gradle-wrapper.properties, "*.csproj"]
 
 # SecretMarks: the last words of variables whose plain values are shown, and values that any variable may show.
 - name: harmless-variables

@@ -73,7 +73,7 @@ struct BriefedError {
     return (own + (group?.error.outer ?? []) + (passage?.continuation ?? [])).distinct()
   }
 
-  var routes: [String] { Array((group?.work ?? []).prefix(2)) }
+  var route: String? { group?.work.first { work in work.contains("/") } }
 }
 
 /// Where an error leads in the sources.
@@ -85,6 +85,7 @@ struct ErrorLeads {
   /// Its frames and the files that it names, the nearest to the error first.
   let named: [Lead]
   let byWords: [Lead]
+  private(set) var handler: Lead?
 
   init(_ error: BriefedError, _ passage: LogPassage?, _ sources: ProjectSources) {
     self.error = error
@@ -92,7 +93,12 @@ struct ErrorLeads {
     lines = passage?.coreLines ?? []
     named = sources.files(namedIn: lines)
     byWords = WordSearch(sources).leads(
-      for: error.messages(in: passage), routes: error.routes, namedFiles: Set(named.map(\.file)))
+      for: error.messages(in: passage), namedFiles: Set(named.map(\.file)))
+    let around =
+      passage.map { passage in passage.surroundings.map { index in passage.lines[index] } } ?? []
+    handler = (error.route ?? RouteSearch.path(in: around)).flatMap(RouteSearch(sources).handler)
+    // A neighbouring request may have failed for another reason.
+    if error.route == nil { handler?.isDistinct = false }
   }
 
   var positions: [Lead] {

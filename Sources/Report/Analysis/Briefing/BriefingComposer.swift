@@ -57,7 +57,8 @@ private struct BriefingComposer {
     guard let first = search.errors.first.map(search.leads) else {
       return requested + markedLines + composeFiles
     }
-    let used = first.positions.first.map(WordSearch(sources).definitions) ?? []
+    let handler = [first.handler].compactMap(\.self)
+    let used = (first.positions + handler).first.map(WordSearch(sources).definitions) ?? []
     let shown = first.lines.joined(separator: "\n")
     let others = search.errors.dropFirst().filter { error in
       error.service != first.error.service
@@ -66,10 +67,12 @@ private struct BriefingComposer {
     let setup = ServiceSetup(for: first, search)
     let named = first.positions + first.named.filter { lead in lead.kind == .namedFile }
     let defined = first.byWords.filter { lead in lead.kind == .definition }
-    let best = Array([named.prefix(1), first.byWords.prefix(1), defined.prefix(1)].joined())
+    let best =
+      Array([named.prefix(1), first.byWords.prefix(1), defined.prefix(1)].joined()) + handler
     let ranks: [[Excerpt]] = [
       log(of: first, .error), requested, markedLines,
       excerpts(at: named.prefix(2), count: Self.function),
+      excerpts(at: handler, count: Self.function),
       excerpts(at: first.byWords.prefix(3), count: Self.glance),
       setup.definition, containerFacts(of: first.error.service),
       runningSettings(of: first.error.service),
@@ -79,10 +82,12 @@ private struct BriefingComposer {
       excerpts(at: first.byWords.dropFirst(3), count: Self.glance),
       // Imports stand at the top of a file.
       best.map { lead in quoting.excerpt(.lead, of: lead.file, count: Self.function, lead.reason) },
+      named.filter { lead in lead.line == nil }.prefix(1).map(end),
       peers(of: first, setup), setup.configuration,
       names(in: [setup.context].compactMap(\.self) + best.map(\.file).map(ImagePath.parent)),
       excerpts(at: best, count: Self.page),
-      excerpts(at: named.dropFirst().prefix(10), count: 2 * Self.function), log(of: first, .log),
+      excerpts(at: named.dropFirst().prefix(10), count: 2 * Self.function),
+      excerpts(at: used.prefix(2), count: Self.page), log(of: first, .log),
       composeFiles,
     ]
     return Array(ranks.joined())
@@ -116,13 +121,18 @@ private struct BriefingComposer {
   private func excerpts(at leads: some Sequence<Lead>, count: Int) -> [Excerpt] {
     leads.map { lead in
       // What is defined follows the line that names it.
-      guard lead.kind == .definition, let line = lead.line else {
+      guard lead.kind == .definition || lead.kind == .route, let line = lead.line else {
         return quoting.excerpt(.lead, of: lead.file, around: lead.line, count: count, lead.reason)
       }
       return quoting.excerpt(
         .lead, of: lead.file, lines: Array((line - 2)..<(line + max(count, Self.function))),
         lead.reason)
     }
+  }
+
+  /// What a named file lacks is added at its end.
+  private func end(of lead: Lead) -> Excerpt {
+    quoting.excerpt(.lead, of: lead.file, around: .max, count: Self.function, lead.reason)
   }
 
   /// The lines that the report itself marks or edits.
@@ -232,6 +242,7 @@ extension Lead {
     case .position, .launcher: "the error names line \(line ?? 1)"
     case .movedPosition: "the trace quotes line \(line ?? 1)"
     case .namedFile: "the log names this file"
+    case .route: "line \(line ?? 1) declares the route"
     case .words: "line \(line ?? 1) has words of the error"
     case .definition: "line \(line ?? 1) defines \(word)"
     }

@@ -98,10 +98,10 @@ extension CodeLocation {
 
 extension ErrorLeads {
   fileprivate var bestPlaces: [Lead] {
-    positions.prefix(1) + byWords.prefix(3).filter(\.isDistinct)
+    positions.prefix(1) + (byWords.prefix(3) + [handler].compactMap(\.self)).filter(\.isDistinct)
   }
 
-  /// The caller that has handed the error's word to a helper, or the definition that the error names.
+  /// An inner frame, the caller that has handed the error's word to a helper, or the definition that the error names.
   fileprivate func placesBesideFrame(in sources: ProjectSources) -> [Lead] {
     func code(_ lead: Lead) -> String { sources.line(lead.line ?? 0, of: lead.file) ?? "" }
     let own = positions.first.map(code) ?? ""
@@ -112,8 +112,11 @@ extension ErrorLeads {
           && literals.contains(where: code(lead).containsBytes)
       }
     }
-    let moved = positions.prefix(1).filter { lead in lead.kind == .movedPosition }
-    return moved + callers
+    // The frame of a template lies within that of the code.
+    let inner = positions.prefix(1).filter { lead in
+      lead.kind == .movedPosition || !SourcePolicy.isCode(lead.file)
+    }
+    return inner + callers
       + byWords.prefix(3).filter { lead in lead.kind == .definition && lead.isDistinct }
   }
 }
@@ -131,6 +134,7 @@ extension ErrorSearch {
       switch lead.kind {
       case .position, .namedFile, .launcher: "the error names this line"
       case .movedPosition: "the trace quotes this line"
+      case .route: "the failing route is declared here"
       case .words: "the error message has this text"
       case .definition: "the error names what is defined here"
       }

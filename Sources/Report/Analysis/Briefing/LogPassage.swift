@@ -67,7 +67,7 @@ struct LogPassage {
       plain.hasPrefix("{")
       ? plain.replacing("\\n ", with: "\n ").replacing("\\n\\t", with: "\n\t") : plain
     return unfolded.split(whereSeparator: \.isNewline).compactMap { line in
-      guard !line.allSatisfy(" \t^~".contains) else { return nil }
+      guard !line.allSatisfy(" \t^~|".contains) else { return nil }
       guard line.utf8.count > maxLineLength else { return String(line) }
       let whole = String(line)
       return SecretCut.text(whole.prefix(maxLineLength / 2)) + " … "

@@ -85,7 +85,7 @@ struct PassageReader {
       var reached = 0
       func take(_ record: Record) {
         reached = record.line
-        guard lines.contains(record.line) else { return }
+        guard lines.contains(record.line), !record.text.isEmpty else { return }
         var viewed = ViewedRecord(record, service: record.container ?? "")
         keys.hide(in: &viewed)
         viewed.text = blocks[viewed.service, default: SecretBlockLines()].hiding(viewed.text)

@@ -12,6 +12,8 @@ extension ExplainedStack {
   private mutating func addSourceLines(of stack: ObservedStack) {
     for (position, line) in decisive.enumerated()
     where line.places.isEmpty && stack.code(of: line)?.file == nil {
+      // A trace that only passes a launcher was logged by a handler of all errors.
+      if stack.trace(of: line) != nil, stack.code(of: line) == nil { continue }
       let text = ([line.evidence] + line.also).map(\.text).joined(separator: "\n")
       let messages = stack.workspace?.services[line.service]?.messages ?? []
       guard

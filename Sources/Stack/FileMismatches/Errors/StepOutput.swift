@@ -40,8 +40,11 @@ struct StepOutput {
     return labelled ?? last ?? marked.first
   }
 
-  /// The last line with words.
-  var last: Evidence? { lines.last { line in line.text.contains(where: \.isLetter) } }
+  /// The line below a heading that announces the reason, or else the last line with words.
+  var last: Evidence? {
+    lines.drop { line in !line.text.hasSuffix("went wrong:") }.dropFirst().first
+      ?? lines.last { line in line.text.contains(where: \.isLetter) }
+  }
 
   private static func isStatement(_ text: String) -> Bool {
     let words = text.lowercased().split { character in !character.isLetter }

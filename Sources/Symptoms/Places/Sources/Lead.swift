@@ -14,6 +14,8 @@ package struct Lead: Equatable {
     case words
     /// The line defines something that the error names.
     case definition
+    /// The line declares the route that has failed.
+    case route
   }
 
   package let kind: Kind

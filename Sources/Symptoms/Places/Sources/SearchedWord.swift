@@ -10,11 +10,11 @@ struct SearchedWord {
 
   private static let maxCount = 32
 
-  /// The words of some messages and of the routes that failed with them, the strongest first.
+  /// The words of some messages, the strongest first.
   ///
   /// Only the first message is known to be the error itself.
-  static func all(in messages: [String], routes: [String]) -> [SearchedWord] {
-    var words = routes.flatMap(parts)
+  static func all(in messages: [String]) -> [SearchedWord] {
+    var words: [SearchedWord] = []
     for (index, message) in messages.enumerated() {
       let found =
         phrases(in: message) + pins(in: message) + Term.all(in: message).flatMap(spellings)
@@ -82,13 +82,5 @@ struct SearchedWord {
 
   static func capitalized(_ word: Substring) -> String {
     word.prefix(1).uppercased() + word.dropFirst()
-  }
-
-  /// The path of `GET /shop/cart`, and its last fixed part, since routers add prefixes.
-  private static func parts(ofRoute route: String) -> [SearchedWord] {
-    guard let path = route.split(separator: " ").last else { return [] }
-    let fixed = path.split(separator: "/").filter { part in part.first?.isLetter == true }
-    let texts = [String(path)] + fixed.suffix(1).map { part in "/" + part }
-    return texts.map { text in SearchedWord(text: text, weight: 2) }
   }
 }

@@ -16,6 +16,7 @@ package struct WordSearch {
   private static let maxExaminedLines = 300
   private static let maxLineBytes = 400
   private static let maxLeads = 10
+  private static let handlerLines = 40
   private static let maxLeadsOfFile = 3
   private static let minScore = 0.3
   private static let ofOtherService = 0.4
@@ -24,10 +25,10 @@ package struct WordSearch {
   package init(_ sources: ProjectSources) { self.sources = sources }
 
   /// The best lines first; those in a file that the error names count double.
-  package func leads(for messages: [String], routes: [String] = [], namedFiles: Set<String> = [])
+  package func leads(for messages: [String], namedFiles: Set<String> = [])
     -> [Lead]
   {
-    let all = SearchedWord.all(in: messages, routes: routes).flatMap(matches)
+    let all = SearchedWord.all(in: messages).flatMap(matches)
     let byLine = Dictionary(grouping: all) { match in "\(match.lead.file):\(match.lead.line ?? 0)" }
     let lines = byLine.sorted { one, other in one.key < other.key }.map { _, matches in
       var best = matches.first(where: \.lead.isDistinct) ?? matches[0]
@@ -43,9 +44,14 @@ package struct WordSearch {
     return leads
   }
 
-  /// Where the functions, types and models that a line of code uses are defined.
+  /// Where the functions, types and models that a frame uses, or that a handler calls, are defined.
   package func definitions(usedAt lead: Lead) -> [Lead] {
-    let code = lead.line.flatMap { number in sources.line(number, of: lead.file) } ?? ""
+    let lines = sources.lines(of: lead.file).dropFirst((lead.line ?? 1) - 1)
+    let calls = lines.prefix(Self.handlerLines).flatMap { line in
+      line.split(separator: "(", omittingEmptySubsequences: false).dropLast()
+    }
+    .compactMap { before in before.split(whereSeparator: " .".contains).last }
+    let code = lead.kind == .route ? calls.distinct().joined(separator: " ") : lines.first ?? ""
     let names: [Substring] = code.split { character in !character.isAlphanumeric(or: "_") }.filter {
       name in name.count > 4
     }
@@ -89,7 +95,9 @@ package struct WordSearch {
   /// 1 for a line that the failing service runs or reads.
   private func relevance(of line: String, in path: String) -> Double {
     let isComment = SearchedSettings.Line(file: path, number: 1, text: line).isComment
-    if isComment || ProjectSources.isTest(path) { return 0.2 }
+    // An import of Java has the full name of a class, as messages about that class do.
+    let isImport = path.hasSuffix(".java") && line.hasPrefix("import ")
+    if isComment || isImport || ProjectSources.isTest(path) { return 0.2 }
     return sources.isInScope(path) ? 1 : Self.ofOtherService
   }
 

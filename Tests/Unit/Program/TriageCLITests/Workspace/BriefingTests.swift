@@ -107,6 +107,17 @@ import Testing
     #expect(try report(Self.trace).contains("api/shop.py:91"))
   }
 
+  @Test func aRouteThatFailsWithoutATraceLeadsToItsHandler() throws {
+    for name in ["carts", "orders"] {
+      try project.save(
+        "api/\(name).py", "@router.post('/close')\ndef close():\n    settle_\(name)()\n")
+      try project.save("api/ledger/\(name).py", "def settle_\(name)():\n    pass\n")
+    }
+    let text = try prompt(
+      "api-1  | INFO: 10.0.0.1:5 - \"POST /api/carts/close HTTP/1.1\" 500 Internal Server Error")
+    #expect(text.contains("def settle_carts") && !text.contains("def settle_orders"), "\(text)")
+  }
+
   @Test func theLogOfAnotherProjectGetsAReasonAndNoFile() throws {
     let text = try prompt(
       "blog-1  | TypeError: no 'tariff_zone'\nblog-1  |     at open (/app/blog.js:1:6)")
