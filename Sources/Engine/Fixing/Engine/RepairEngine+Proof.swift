@@ -37,6 +37,7 @@ extension RepairEngine {
         !remedy.effect.isNamedByError && remedy.activated.contains(root)
         && fresh.status(of: root)?.state == .failing
       if hasCrashed { return (RepairResult(.notRepaired, [fresh.headline]), nil) }
+      if onlySilences(remedy, in: fresh) { return (RepairResult(.notRepaired, sentences), nil) }
       return (RepairResult(fails ? .notRepaired : .notShown, sentences), nil)
     }
     let showsWork = open.last?.proof.showsWork(of: root, in: fresh) == true

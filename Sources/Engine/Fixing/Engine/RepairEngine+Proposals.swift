@@ -51,6 +51,14 @@ extension RepairEngine {
     return result.leftovers.isEmpty && result.rollbackLoss == nil && !site.isInterrupted
   }
 
+  /// Whether an outside diff that may hide the failure has left a service without any work.
+  func onlySilences(_ remedy: Remedy, in fresh: FixDiagnosis) -> Bool {
+    guard remedy.author != .rule, remedy.effect.isWorkaround, let proof = open.last?.proof else {
+      return false
+    }
+    return remedy.activated.contains { service in !proof.showsWork(of: service, in: fresh) }
+  }
+
   /// The command that asks for the consent which a remedy has lacked.
   func continuation(of remedy: Remedy) -> String {
     let line = diagnosis.command(applying: remedy, by: command)
