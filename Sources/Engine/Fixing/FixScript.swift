@@ -106,8 +106,10 @@ package struct FixScript {
       return "Not run: these steps come from the project's own rules. Read them first."
     }
     if diagnosis.isSafeguard(remedy) {
-      return
-        "Not run: this ends a risk. In the project's folder, logtriage fix --apply asks before it moves data."
+      let way = remedy.isApplicable || remedy.isClusterRepair
+        ? "In the project's folder, logtriage fix --apply asks first."
+        : "Follow all steps by hand, in this order."
+      return "Not run: this moves the data of a service that works. \(way)"
     }
     let wayOn = diagnosis.wayOn(toRemedy: index, by: fixCommand)
     guard wayOn.isEmpty else { return (["Not run."] + wayOn).joined(separator: " ") }

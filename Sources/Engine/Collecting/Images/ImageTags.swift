@@ -74,6 +74,8 @@ package struct ImageTags: ImageKeeping {
 
   /// In the containerd store, a cached build gives the same content another id.
   private func stamp(ofImageOf container: ContainerInspection) -> ImageStamp? {
+    // A job that a rollback has spared still has the image of the attempt.
+    if container.state.status == "exited" { return stamp(of: container.image) }
     let isNamed = source.program.hasSameImage(as: container, seconds: Self.seconds)
     return stamp(of: isNamed ? container.image : container.imageID)
   }

@@ -75,7 +75,9 @@ extension RepairEngine {
 
   /// Analyses the stack until the result is known; nil after a signal.
   private func observe(_ remedy: Remedy) -> Observation? {
-    guard let proof = open.last?.proof else { return nil }
+    // An edit that stays open may have hidden the first fault behind a crash, so its proof is due too.
+    guard var proof = open.first?.proof else { return nil }
+    for later in open.dropFirst() { proof.add(later.proof) }
     let start = site.seconds
     var watch = RepairWatch(
       remedy, proof, before: diagnosis, since: site.engineTime, timeout: timeout ?? 60,

@@ -32,7 +32,9 @@ extension RepairEngine {
       journal.discard(attempt.record)
       result.isRolledBack = true
       (result.rollbackSigns, result.rollbackLoss) = ([], nil)
-      if attempt.hasRun { checkRollback(of: attempt.proof.earlier) }
+      guard attempt.hasRun else { return }
+      result.leftovers += jobsRunningEdit(of: attempt.remedy)
+      checkRollback(of: attempt.proof.earlier)
     } catch {
       // The records stay open, so that the next run names them even if this terminal is gone.
       result.leftovers.append("The rollback is incomplete: \(redacted(error.reason))")
@@ -90,6 +92,15 @@ extension RepairEngine {
       guard case .containers(let operations) = operation,
         operations.contains(where: { diagnosis.unstartable.contains($0.service.service) })
       else { throw failure(reason) }
+    }
+  }
+
+  /// A sentence on each possible job that the rollback has spared, and that has not ended.
+  private func jobsRunningEdit(of remedy: Remedy) -> [String] {
+    let spared = remedy.started.intersection(jobs(of: remedy))
+    guard !spared.isEmpty, let now = try? site.diagnose(isTrial: true) else { return [] }
+    return spared.intersection(now.running).sorted().map { name in
+      "\(name) still runs with the edit. It may be a job, so it was neither stopped nor run again."
     }
   }
 

@@ -108,6 +108,8 @@ struct RepairProof: Codable {
   mutating func add(_ later: RepairProof) {
     failed.add(later.failed)
     earlier.add(later.earlier, beside: failed)
+    doubtsChanges = later.doubtsChanges
+    skipsBuildStep = skipsBuildStep || later.skipsBuildStep
     services = (services + later.services).distinct(by: \.name)
   }
 

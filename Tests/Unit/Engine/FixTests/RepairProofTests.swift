@@ -99,6 +99,15 @@ import Testing
     #expect(try Self.result(from: before, to: now).state == state)
   }
 
+  @Test func aCrashInBetweenDoesNotClearTheFailedRoute() throws {
+    let remedy = FakeRepairSite.remedy("a")
+    var proof = RepairProof(of: remedy, before: try Self.look(.failing, answers: [(1, 500)]))
+    proof.add(RepairProof(of: remedy, before: try Self.look(.failing, status: "exited")))
+    let now = try Self.look(.healthy, answers: [(2, 200)])
+    let result = proof.result(in: now, since: Self.change, settled: Self.change, after: 60)
+    #expect(result.sentences == ["Not tried again: GET /1."])
+  }
+
   @Test func aDeletedRouteHasNotRecovered() throws {
     let before = try Self.look(.failing, answers: [(2, 200), (1, 500), (2, 500)])
     let now = try Self.look(.healthy, answers: [(1, 200), (2, 404)])

@@ -70,6 +70,14 @@ final class FakeImages: ImageKeeping {
     #expect((try site.repair().rollbackLoss != nil) == staysDown)
   }
 
+  @Test(arguments: [true, false])
+  func aSparedJobIsNamedWhileItRunsTheEdit(hasEnded: Bool) throws {
+    let site = try Self.site("wrong\n")
+    site.trials[0].effect.add(.init("It runs again.", job: "app"))
+    (site.consent, site.exitsAfterStart) = (.asked, hasEnded)
+    #expect(try site.repair().leftovers.isEmpty == hasEnded)
+  }
+
   @Test func theLastLookDecides() throws {
     let site = try Self.site("right\n")
     site.failsAtLastLook = true

@@ -182,6 +182,24 @@ import Testing
     #expect(report.contains(" up -d ") != isOlder, "\(report)")
   }
 
+  @Test(arguments: [
+    ("shop_data", "[data:/var/lib/postgresql/data]", false),
+    (String(repeating: "a", count: 64), "[data:/var/lib/postgresql/data]", true),
+    (String(repeating: "a", count: 64), "[data:/data]", true),
+    (String(repeating: "a", count: 64), "[]", false),
+  ])
+  func dataThatIsMeantToBeKeptIsARiskUntilItsContainerHasTheVolume(volume: String, written: String, isRisk: Bool) throws {
+    let project = try Self.project()
+    let file = "services:\n  api:\n    image: postgres:16\n    volumes: \(written)\nvolumes:\n  data:\n"
+    try project.save("compose.yaml", file, at: 300)
+    try project.add(
+      "api", image: "postgres:16",
+      mount: #"{"Type":"volume","Name":"\#(volume)","Destination":"/var/lib/postgresql/data"}"#)
+    let report = project.report()
+    #expect(report.contains("risk: The data of api") == isRisk, "\(report)")
+    if isRisk { #expect(!report.contains(" up -d "), "\(report)") }
+  }
+
   @Test func anOldValueThatTheErrorNamesIsTheCause() throws {
     let report = try Self.edited(log: "FATAL: unknown mode fats", exit: 1).report()
     #expect(report.contains("api still has the old MODE"), "\(report)")
