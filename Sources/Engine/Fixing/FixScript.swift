@@ -106,7 +106,8 @@ package struct FixScript {
       return "Not run: these steps come from the project's own rules. Read them first."
     }
     if diagnosis.isSafeguard(remedy) {
-      let way = remedy.isApplicable || remedy.isClusterRepair
+      let way =
+        remedy.isApplicable || remedy.isClusterRepair
         ? "In the project's folder, logtriage fix --apply asks first."
         : "Follow all steps by hand, in this order."
       return "Not run: this moves the data of a service that works. \(way)"

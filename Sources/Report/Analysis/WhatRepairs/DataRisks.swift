@@ -44,16 +44,23 @@ struct DataRisks {
     diagnosis.risks.insert(contentsOf: open.distinct(by: \.id), at: 0)
   }
 
-  /// The remedies that end the risks; a product's own steps come before the general ones.
+  /// The remedies that end the risks; the nodes of a cluster move only by their product's own steps.
   func safeguards(
     in diagnosis: StackDiagnosis, _ planner: RemedyPlanner, advice: (StackDiagnosis) -> Advice
   ) -> [Remedy] {
     var planned = diagnosis
     planned.entries = exposed.compactMap { data in prevention(of: data, in: diagnosis) }.distinct(
       by: \.score.id)
-    let others = exposed.filter { data in prevention(of: data, in: diagnosis) == nil }
     let own = planned.entries.isEmpty ? [] : advice(planned).remedies
-    return own + others.compactMap { data in planner.safeguard(for: data, risk: Self.generalID) }
+    let nodes = diagnosis.base.clusterNodes
+    let all = exposed.compactMap { data -> Remedy? in
+      let id = prevention(of: data, in: diagnosis)?.score.id ?? Self.generalID
+      let ofProduct = own.first { remedy in remedy.cause == id }
+      let isOfCluster = nodes.count > 1 && nodes.contains(data.service.service)
+      if isOfCluster || ofProduct?.isClusterRepair == true { return ofProduct }
+      return planner.safeguard(for: data, risk: id) ?? ofProduct
+    }
+    return all.distinct(by: \.title)
   }
 
   private func prevention(of data: ExposedData, in diagnosis: StackDiagnosis) -> DiagnosedCause? {

@@ -188,9 +188,12 @@ import Testing
     (String(repeating: "a", count: 64), "[data:/data]", true),
     (String(repeating: "a", count: 64), "[]", false),
   ])
-  func dataThatIsMeantToBeKeptIsARiskUntilItsContainerHasTheVolume(volume: String, written: String, isRisk: Bool) throws {
+  func dataThatIsMeantToBeKeptIsARiskUntilItsContainerHasTheVolume(
+    volume: String, written: String, isRisk: Bool
+  ) throws {
     let project = try Self.project()
-    let file = "services:\n  api:\n    image: postgres:16\n    volumes: \(written)\nvolumes:\n  data:\n"
+    let file =
+      "services:\n  api:\n    image: postgres:16\n    volumes: \(written)\nvolumes:\n  data:\n"
     try project.save("compose.yaml", file, at: 300)
     try project.add(
       "api", image: "postgres:16",
