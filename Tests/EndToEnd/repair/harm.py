@@ -157,7 +157,7 @@ def data_in_container() -> None:
         said = project.run(answer)
         project.run(f"docker compose down && docker volume rm $(docker volume ls -qf name={project.name}-db-1-before)")
         start(project)
-        assert "\nREPAIRED" in said and sql(project, "select count(*) from orders") == "1", said
+        assert "REPAIRED  No fault" in said and sql(project, "select count(*) from orders") == "1", said
 
 
 def dependent_job() -> None:
