@@ -9,6 +9,8 @@ package struct BundleReading {
   @Indirect package var outcome: TriageRun.Outcome
   /// The folder whose sources belong to the logs.
   package internal(set) var project: LocalProject?
+  /// The files that the search for a place has listed and read; a briefing uses them again.
+  var searchedProject: BriefedProject?
   /// The earlier texts of changed files.
   var formerTexts: [String] = []
   /// Teaches the secrets of settings that are no part of the input.

@@ -11,7 +11,7 @@ package final class SourceFolder {
   /// The ignore rules within each folder; nil for a folder that is not entered.
   private var rules: [String: GitIgnore?] = [:]
 
-  private static let maxEntries = 8000
+  private static let maxEntries = 6000
   /// A folder with more entries holds data.
   private static let maxEntriesOfFolder = 1000
   private static let maxDepth = 32

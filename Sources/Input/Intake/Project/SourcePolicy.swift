@@ -52,7 +52,14 @@ package struct SourcePolicy {
   package static func isCode(_ path: String) -> Bool { codeEndings.contains(ending(of: path)) }
 
   private static func ending(of path: String) -> String {
-    (path.lastPathPart ?? "").split(separator: ".").dropFirst().last?.lowercased() ?? ""
+    let bytes = path.utf8
+    guard
+      let mark = bytes.lastIndex(where: { byte in
+        byte == UInt8(ascii: ".") || byte == UInt8(ascii: "/")
+      }),
+      bytes[mark] == UInt8(ascii: ".")
+    else { return "" }
+    return path[bytes.index(after: mark)...].lowercased()
   }
 
   /// Whether a file holds variables, of which only the names and the harmless values are shown.

@@ -27,11 +27,13 @@ struct ReportDelivery {
     }
     redaction.learn(from: reading)
     var options = options
-    // The briefing knows further secrets, which the report may repeat.
-    if options.showsBriefing(of: reading) {
+    // A briefing hides every unknown value of an env file. In a prompt that also holds for the report,
+    // whereas a ticket needs such values in its commands and diffs.
+    if options.format == .prompt { options.briefing = redaction.redacted(reading.briefing()) }
+    var report = redaction.redacted(reading.outcome.report)
+    if options.isTicketWithExcerpts(reading) {
       options.briefing = redaction.redacted(reading.briefing())
     }
-    var report = redaction.redacted(reading.outcome.report)
     if options.format == .html {
       options.outageLines = redaction.addingLines(
         to: HTMLRenderer.outages(of: report), from: reading)

@@ -44,10 +44,10 @@ struct ReportOptions: Sendable {
     isReproducible = words.has("--reproducible")
   }
 
-  /// Whether the format shows excerpts; a ticket has them only for errors in a known project.
-  func showsBriefing(of reading: BundleReading) -> Bool {
-    guard [.markdown, .html].contains(format) else { return format == .prompt }
-    return reading.hasProjectFiles && reading.outcome.report.hasErrors
+  /// A ticket has excerpts only for errors in a known project.
+  func isTicketWithExcerpts(_ reading: BundleReading) -> Bool {
+    [.markdown, .html].contains(format) && reading.hasProjectFiles
+      && reading.outcome.report.hasErrors
   }
 
   var redaction: OutputRedaction {

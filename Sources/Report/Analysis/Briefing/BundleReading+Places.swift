@@ -22,6 +22,7 @@ extension BundleReading {
       project = intake.project
       outcome.report.notes.append("Used the sources of project \(name) too (off: --no-project).")
     }
+    defer { searchedProject = search.listedProject }
     guard let error = search.errors.first else { return }
     if error.failedStep != nil { return addPlaces(ofFailedStep: error, search) }
     let hasFrame = report.code.contains { code in code.service == error.service }

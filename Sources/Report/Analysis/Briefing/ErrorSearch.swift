@@ -17,16 +17,25 @@ final class ErrorSearch {
   private let local: LocalProject?
   private let compose: ComposeProject?
 
-  private(set) lazy var project: BriefedProject =
-    local.map { local in BriefedProject(local, compose: compose, scope: errors.first.flatMap(scope))
+  /// Nil until the files are needed.
+  private(set) var listedProject: BriefedProject?
+
+  var project: BriefedProject {
+    if let listedProject { return listedProject }
+    let ofFolder = local.map { local in
+      BriefedProject(local, compose: compose, scope: errors.first.flatMap(scope))
     }
-    ?? BriefedProject(reading.intake, evidence)
+    let project = ofFolder ?? BriefedProject(reading.intake, evidence)
+    listedProject = project
+    return project
+  }
 
   init(_ reading: BundleReading, in local: LocalProject?) {
     let (evidence, _) = EvidenceReader(reading.intake).evidence()
     self.reading = reading
     self.evidence = evidence
     self.local = local
+    listedProject = reading.searchedProject
     compose = evidence.writtenProject ?? local?.compose
     reader = PassageReader(reading: reading)
     let built = evidence.failedBuild.flatMap { build in

@@ -55,7 +55,9 @@ enum SecretMarks {
       !name.contains(where: \.isLowercase) || !rest.allSatisfy("=\"'".contains)
     else { return line.isEmpty ? nil : line }
     let value = String(rest.trimming(while: " \"'".contains))
-    if value.isEmpty || services.contains(value) || harmlessValues.contains(value.lowercased()) {
+    if namesOnly(services, value) || name.hasPrefix("COMPOSE_")
+      || harmlessValues.contains(value.lowercased())
+    {
       return nil
     }
     let ending = name.split(separator: "_").last?.uppercased() ?? ""
@@ -63,6 +65,15 @@ enum SecretMarks {
       value.contains("://")
       ? isPlainAddress(value) : harmlessNames.contains(ending) && isPlain(value)
     return isHarmless ? nil : value
+  }
+
+  /// Whether a value is empty, or a list of services that may have ports: `node1:7100,node2`.
+  private static func namesOnly(_ services: Set<String>, _ value: String) -> Bool {
+    value.split(separator: ",").allSatisfy { item in
+      let parts = item.split(separator: ":").map(String.init)
+      return services.contains(parts.first ?? "")
+        && parts.dropFirst().allSatisfy { port in UInt16(port) != nil }
+    }
   }
 
   private static func isPlain(_ value: String) -> Bool {

@@ -60,7 +60,11 @@ struct BriefingSummary {
     lines += fault.effects.map(\.text).filter { text in !text.isEmpty }
     for change in fault.changes.prefix(2) {
       // Of an env file, only the excerpt knows which values may be shown.
-      let rows = change.name.contains("env") ? [] : change.rows
+      let setsVariables = change.lines.contains { line in
+        line.text.assignment?.name.allSatisfy { character in character.isAlphanumeric(or: "_") }
+          == true
+      }
+      let rows = setsVariables || change.name.contains("env") ? [] : change.rows
       lines += ["changed: " + change.sentence] + rows.map { row in "  " + row.text }
     }
     return lines

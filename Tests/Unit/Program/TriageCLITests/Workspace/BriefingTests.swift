@@ -1,5 +1,4 @@
 import Analysis
-import Collecting
 import Findings
 import Foundation
 import Intake
@@ -7,6 +6,7 @@ import Rendering
 import TestSupport
 import Testing
 
+@testable import Collecting
 @testable import TriageCLI
 
 /// An error without a known cause leads to the lines that explain it, and to no secret.
@@ -186,6 +186,21 @@ import Testing
       .output.split(separator: "\n").filter { line in line.hasPrefix("danger:") }
     }
     #expect(!dangers[0].isEmpty && dangers[0] == dangers[1])
+  }
+
+  @Test func aTicketKeepsTheValueThatItsErrorIsAbout() throws {
+    try project.save("vars", "PLAN=northern-islands\n")
+    try project.add("api", exit: 1, log: "ValueError: no plan northern-islands")
+    #expect(project.report("--format", "markdown").contains("no plan northern-islands"))
+  }
+
+  @Test(arguments: [
+    ("/bin/sh: /app/up.sh: not found", "/app/up.sh"),
+    ("No such file or directory: 'rates.toml'", "rates.toml"),
+    ("serving /app/public", nil), ("GET /app/a HTTP/1.1 404 Not Found", nil),
+  ])
+  func theEngineIsAskedForThePathOfAComplaint(line: String, path: String?) {
+    #expect(WorkspaceSurvey.pathInQuestion(in: line) == path)
   }
 
   @Test func aTicketHasTheExcerpts() throws {
