@@ -102,8 +102,9 @@ extension ClusterRepair {
       throw refusal(toRepair: name, readingFrom: others, "\(reason), because it has tenants")
     }
     guard let comparison else {
+      let open = try others.filter { try isOpen(CopyPartition(collection: name), on: $0) }
       throw refusal(
-        toRepair: name, readingFrom: others, "\(reason), because other nodes list no objects")
+        toRepair: name, readingFrom: open, "\(reason), because other nodes list no objects")
     }
     throw refusal(
       .countsDiffer, "\(reason), because the other nodes differ (\(comparison.phrase))",

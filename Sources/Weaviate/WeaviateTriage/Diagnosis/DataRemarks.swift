@@ -90,10 +90,9 @@ struct DataRemarks {
   func saferCommands(for risks: [Risk]) -> [String: String] {
     guard let up = base.values.clusterCalls[ClusterVerb.up.name] else { return [:] }
     var nodesByCommand: [String: String] = [:]
-    for command in risks.filter(\.isPending).compactMap(\.command) {
-      let words: [String] = command.split(separator: " ").map(String.init)
-      guard let service = words.last, base.clusterNodes.contains(service), words.contains("up"),
-        !words.contains("--build"), !words.contains("&&")
+    for risk in risks where risk.id == "compose/not-recreated" {
+      guard let command = risk.command, let service = risk.recreatedService,
+        base.clusterNodes.contains(service)
       else { continue }
       nodesByCommand[command] = service
     }
