@@ -68,7 +68,10 @@ struct LineClassifier {
         source: result.evidence.source, line: result.evidence.line, time: result.evidence.time,
         text: ([result.evidence.text] + details.map(String.init)).joined(separator: " "))
     }
-    if candidate.isHarmless || result.failureClass?.isAboutClient == true && candidate.isSteady {
+    // A missing table is everyday for a database, and a fault in the client that raises it.
+    let isRaisedByClient = line.knownClass == .databaseNotPrepared && line.isException
+    let isEveryday = candidate.isHarmless && !isRaisedByClient
+    if isEveryday || result.failureClass?.isAboutClient == true && candidate.isSteady {
       result.isClear = false
     }
     if result.objects.isEmpty {

@@ -36,6 +36,12 @@ import Testing
     #expect(report.contains("for Till: coins") == isOfMessage, "\(report)")
   }
 
+  @Test(arguments: [("shop.db.ProgrammingError:", true), ("ERROR: ", false)])
+  func aMissingColumnIsAFaultWhereItIsRaised(lead: String, isCause: Bool) throws {
+    let report = try Self.report([lead + #" column "coins" of relation "tills" does not exist"#])
+    #expect(report.contains("migration") == isCause, "\(report)")
+  }
+
   @Test func aMinifiedSourceLineIsNotQuoted() throws {
     let report = try Self.report([
       "/app/dist/index.js:2", "function q(a){throw new Error(`File ${a} not found.`)}", "   ", "",
