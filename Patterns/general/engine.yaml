@@ -13,7 +13,6 @@ rules:
       - 'Conflict. The container name "{name}" is already in use by container "{}".'
       - 'driver failed programming external connectivity on endpoint {name} ({}): {cause}'
       - 'iptables failed: {}: iptables: No chain/target/match by that name.'
-      - 'Cannot connect to the Docker daemon at {url}. Is the docker daemon running?'
       - 'pull access denied for {image}, repository does not exist or may require ''docker login'''
       - 'manifest for {image} not found: {cause}'
       - 'manifest for {image} not found: manifest unknown'
@@ -35,6 +34,14 @@ rules:
       - 'exec user process caused: operation not permitted'
       - 'client is newer than server'
       - 'readlink /var/lib/docker/overlay2{}: no such file or directory'
+  - class: engine
+    title: The Docker engine does not answer
+    match:
+      - 'Cannot connect to the Docker daemon at {url}. Is the docker daemon running?'
+      - 'failed to connect to the docker API at {url}; check if the path is correct and if the daemon is running'
+      - 'open //./pipe/{}: The system cannot find the file specified'
+    meaning: The engine is not running, or this client asks at another address.
+    fix: Start the engine, on Linux with sudo systemctl start docker, elsewhere by opening Docker Desktop. If it runs, check DOCKER_HOST and docker context ls.
   # A single message of the engine is read as a log, which the table start-failures does not see.
   - class: engine
     match:

@@ -24,7 +24,6 @@ rules:
       - 'could not fetch environment variable "{VARIABLE}" because it is not set'
       - 'Value cannot be null. (Parameter ''{name}'')'
       - 'required variable {VARIABLE} is missing a value'
-      - 'The "{VARIABLE}" variable is not set. Defaulting to a blank string.'
       - 'secretOrPrivateKey must have a value'
       - 'Environment variable not found: {VARIABLE}.'
       - 'no outputs found'

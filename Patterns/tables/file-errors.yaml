@@ -4,6 +4,8 @@
 # kind: what is compared with the files (`StatedError.Kind`). Without it, the row only finds the line, or gives advice.
 # {name} is what the error is about; `name:` stands in where the wording has none. {version} is a demand.
 # advice: the next step, where the message alone decides it.
+# needs-network: a failed download in the same output explains it. stale: the lock file is there, and out of date.
+# ecosystem: the row of ecosystems.yaml for a failed import; {member} is what an installed package lacks.
 # wrong, right: for `setting`, the text in the service's settings and its replacement.
 
 # Compose and the engine
@@ -43,6 +45,7 @@
 - kind: target
   match: ['target stage "{name}" could not be found']
 - kind: copy-source
+  advice: Check that the build's context has {name}, and that .dockerignore does not exclude it
   match:
     - 'failed to calculate checksum of ref {}"{name}": not found'
     - 'failed to compute cache key: "{name}" not found'
@@ -50,6 +53,8 @@
     - ' failed: stat {}/docker-builder{:int}/{name}: no such file'
     - 'orbidden path outside the build context: {name:path}'
     - 'lstat {name:path}: no such file'
+- match: ['no match for platform in manifest', 'no matching manifest for {} in the manifest list']
+  advice: 'Take a tag that is published for this processor, or set platform: to one that it has, which then runs emulated'
 - kind: base-image
   match:
     - 'failed to resolve source metadata for {name:word}: {}not found'
@@ -59,22 +64,27 @@
 
 # apt and apk
 - kind: package
+  needs-network: true
   match:
+    - '^Error: Unable to locate package {name:word}'
+    - "^Error: Package '{name}' has no installation candidate"
     - '^E: Unable to locate package {name:word}'
     - "^E: Package '{name}' has no installation candidate"
     - '^{name:word} (missing):'
     - '^{name:word} (no such package):'
 - kind: package-version
-  match: ["^E: Version '{version}' for '{name}' was not found", 'breaks: world[{name}={version}]']
+  needs-network: true
+  match: [": Version '{version}' for '{name}' was not found", 'breaks: world[{name}={version}]']
 - kind: release
   match:
     - "The repository '{name:word} {version:word} Release' {} a Release file"
     - 'Failed to fetch {name}/dists/{version:host}/{}404'
 - {kind: package-lists, match: ['Failed to fetch {name:word}.deb {}404']}
-- {kind: confirmation, match: ['Do you want to continue{}Abort.']}
+- {kind: confirmation, match: ['ontinue{}[Y/n]{}Abort.']}
 - kind: needs-root
   match:
     - '^E: {}(13: Permission denied)'
+    - '^Error: {}/var/lib/{}(13: Permission denied)'
     - '^ERROR: Unable to {}: Permission denied'
 - match: ['NO_PUBKEY {name:hex}', 'EXPKEYSIG {name:hex}']
   advice: Fetch the current signing key of that repository, in place of the one that the build has
@@ -113,6 +123,75 @@
   match: ['requires php {version} -> your php', 'requires php {version} but your php', 'require a PHP version "{version}"']
 - {kind: runtime, name: rust, match: ['requires rustc {version:host}']}
 - {kind: runtime, name: dotnet, match: ['SDK does not support targeting .NET {version:host}']}
+
+# Lock files
+- kind: lock-file
+  name: package-lock.json
+  match:
+    - 'can only install with an existing package-lock.json'
+    - 'can only install packages with an existing package-lock.json'
+  advice: Run npm install in the project, and let the build copy package-lock.json
+- kind: lock-file
+  name: package-lock.json
+  stale: true
+  match:
+    - 'can only install packages when your package.json and package-lock.json'
+  advice: Run npm install in the project, and let the build copy package-lock.json
+- kind: lock-file
+  name: pnpm-lock.yaml
+  match:
+    - 'ERR_PNPM_NO_LOCKFILE'
+  advice: Run pnpm install in the project, and let the build copy pnpm-lock.yaml
+- kind: lock-file
+  name: pnpm-lock.yaml
+  stale: true
+  match:
+    - 'ERR_PNPM_OUTDATED_LOCKFILE'
+    - 'ERR_PNPM_LOCKFILE_CONFIG_MISMATCH'
+  advice: Run pnpm install in the project, and let the build copy pnpm-lock.yaml
+- kind: lock-file
+  name: yarn.lock
+  match:
+    - 'lockfile would have been created by this install'
+  advice: Run yarn install in the project, and let the build copy yarn.lock
+- kind: lock-file
+  name: yarn.lock
+  stale: true
+  match:
+    - 'Your lockfile needs to be updated'
+    - 'lockfile would have been modified by this install'
+  advice: Run yarn install in the project, and let the build copy yarn.lock
+- kind: lock-file
+  name: uv.lock
+  match:
+    - 'Unable to find lockfile at `uv.lock`'
+  advice: Run uv lock in the project, and let the build copy uv.lock
+- kind: lock-file
+  name: uv.lock
+  stale: true
+  match:
+    - 'lockfile at `uv.lock` needs to be updated'
+  advice: Run uv lock in the project, and let the build copy uv.lock
+- kind: lock-file
+  name: poetry.lock
+  match:
+    - 'poetry.lock was not found'
+  advice: Run poetry lock in the project, and let the build copy poetry.lock
+- kind: lock-file
+  name: poetry.lock
+  stale: true
+  match:
+    - 'pyproject.toml changed significantly since poetry.lock'
+  advice: Run poetry lock in the project, and let the build copy poetry.lock
+- kind: lock-file
+  name: Pipfile.lock
+  stale: true
+  match:
+    - 'Your Pipfile.lock ({}) is out of date. Expected'
+  advice: Run pipenv lock in the project, and let the build copy Pipfile.lock
+
+# An error in the project's source ends a step, whatever program a script has missed before it.
+- match: [': error TS{:int}', ' error CS{:int}', '^error[E{:int}]', '^[ERROR] {}.java:[', '^Type error: ']
 
 # What a compiler or a program lacks
 - kind: library
@@ -163,17 +242,9 @@
 - match: ['error: externally-managed-environment']
   advice: 'Install into a virtual environment: RUN python3 -m venv /opt/venv, and ENV PATH=/opt/venv/bin:$PATH'
 - match: ['Could not find a version that satisfies the requirement {name:word}', 'No matching distribution found for {name:word}']
+  needs-network: true
 - match: ['Cannot install {} because these package versions have conflicting']
   advice: Loosen one of the pins that the message names
-- {kind: path, name: package-lock.json, match: ['can only install with an existing package-lock.json', 'can only install packages with an existing package-lock.json']}
-- match: ['can only install packages when your package.json and package-lock.json']
-  advice: Run npm install in the project, so that package-lock.json fits package.json
-- match: ['Your lockfile needs to be updated']
-  advice: Run yarn install in the project, so that yarn.lock fits package.json
-- match: ['ERR_PNPM_OUTDATED_LOCKFILE']
-  advice: Run pnpm install in the project, so that pnpm-lock.yaml fits package.json
-- match: ['pyproject.toml changed significantly since poetry.lock']
-  advice: Run poetry lock in the project
 - {kind: setting, match: ['The option "--no-dev" does not exist'], wrong: --no-dev, right: --only main}
 - match: ['ERESOLVE unable to resolve', 'ERESOLVE could not resolve']
   advice: Choose versions in package.json whose peer dependencies agree; npm lists the conflict below that line
@@ -196,9 +267,34 @@
   advice: Give Maven the https address of that repository
 
 # Modules and paths
-- kind: module
-  match: ["Cannot find module '{name}'", "Cannot find package '{name}'", 'Class "{name}" not found', "Class '{name}' not found"]
+- kind: member
+  ecosystem: Python
+  match: ["cannot import name '{member}' from '{name}'{}-packages/"]
+- kind: member
+  ecosystem: Node
+  match: ["The requested module '{name}' does not provide an export named '{member}'"]
+- kind: attribute
+  ecosystem: Python
+  match:
+    - "AttributeError: module '{name}' has no attribute '{member}'"
+    - "AttributeError: '{name}' object has no attribute '{member}'"
+- {kind: module, ecosystem: Node, match: ["Cannot find module '{name}'", "Cannot find package '{name}'"]}
+- {kind: module, match: ['Class "{name}" not found', "Class '{name}' not found"]}
+# The gem of `sinatra/reloader` is not `sinatra`, so a path decides nothing.
+- {ecosystem: Ruby, match: ['cannot load such file -- {name:host} (LoadError)']}
+- kind: uninstalled
+  ecosystem: Ruby
+  match:
+    - "Could not find gem '{name:host}'{}locally"
+    - "Could not find gem '{name:host} ({}locally"
+    - 'Could not find {name:host}-{:int}.{} in locally installed gems'
+    - 'Could not find {name:host}-{:int}.{} in any of the sources'
+- kind: uninstalled
+  ecosystem: PHP
+  match: ["Failed opening required '{}vendor/autoload.php'", 'vendor/autoload.php): {}ailed to open stream: No such file']
+- {ecosystem: Go, match: ['no required module provides package {name:path}; to add it']}
 - kind: python-module
+  ecosystem: Python
   match: ["No module named '{name}'", 'No module named {name:host}', 'Could not import module "{name}"']
 - match: ['cannot find package "', 'no required module provides package', 'ERROR 404: Not Found', '^curl: ({:int}) ']
 - kind: denied
@@ -248,7 +344,25 @@
   wrong: 'postgres://'
   right: 'postgresql://'
 
+# The network
+- kind: network
+  match:
+    - 'Temporary failure resolving'
+    - 'Temporary failure in name resolution'
+    - "Could not resolve '"
+    - 'Failed to fetch {}ould not connect'
+    - 'Failed to fetch {}Unable to connect'
+    - 'Failed to fetch {}Connection failed'
+    - 'Failed to fetch {}ertificate verification failed'
+    - 'Network is unreachable'
+    - 'WARNING: fetching {}: '
+    - 'WARNING: updating and opening {}: '
+    - 'temporary error (try again later)'
+    - 'after connection broken by'
+    - 'getaddrinfo EAI_AGAIN'
+  advice: 'Let the build reach that server: check its address, and the network, DNS, proxy and certificates of the engine'
+
 # Errors that only make a headline
-- match: [':{:int}: error: ', ': error TS{:int}', ' error CS{:int}', '^error[E{:int}]', '.go:{:int}:{:int}: ', '^[ERROR] {}.java:[', '^Type error: ', 'Module not found: ']
+- match: [':{:int}: error: ', '.go:{:int}:{:int}: ', 'Module not found: ']
 - match: ['^fatal: ', '^configure: error: ', '^CMake Error', '^[ERROR] Failed to execute goal', ' : Depends: ', 'Missing script: ', 'No matching version found', '404 Not Found - GET', 'Temporary failure ', 'Could not resolve ', 'not in gzip format']
 - match: ['^{:host}Error: ', '^Error: ', '^Error [', '^{:host}Exception: ', '^E: {:word} ', '^gpg: {}failed']

@@ -115,7 +115,7 @@
   hints: [COUCHDB]
 - kind: redis
   title: Redis
-  traits: [private, saves-at-stop]
+  traits: [private, saves-at-stop, reads-named-file]
   logins:
     accounts:
       - {name: default, password: [--requirepass, requirepass], packaged-password: [REDIS_PASSWORD, VALKEY_PASSWORD]}

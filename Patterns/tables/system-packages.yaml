@@ -2,6 +2,7 @@
 #
 # provides: the names by which errors miss it. apt, apk: its packages on Debian and Ubuntu, and on Alpine.
 # python, node: its package for pip or npm. replaces: former names, and those of the other distribution.
+# not-in: the releases that lack it.
 # compiles: the dependencies that are compiled with it. With this key, a compiler is installed too.
 
 # Compilers and build tools
@@ -99,7 +100,7 @@
 - {provides: [adduser, addgroup], apt: adduser}
 - {provides: [locale-gen, update-locale], apt: locales}
 - {provides: [lsb_release], apt: lsb-release}
-- {provides: [add-apt-repository], apt: software-properties-common, replaces: [python-software-properties]}
+- {provides: [add-apt-repository], apt: software-properties-common, not-in: [trixie, forky], replaces: [python-software-properties]}
 - {provides: [cron, crontab], apt: cron}
 - {provides: [tini], apt: tini, apk: tini}
 - {provides: [dumb-init], apt: dumb-init, apk: dumb-init}
@@ -118,7 +119,7 @@
 - {provides: [node], apt: nodejs, apk: nodejs, replaces: [nodejs-legacy]}
 - {provides: [npm, npx], apt: npm, apk: npm, replaces: [nodejs-npm]}
 - {apt: libgdk-pixbuf-2.0-0, replaces: [libgdk-pixbuf2.0-0]}
-- {apt: libasound2t64, replaces: [libasound2]}
+- {apt: libasound2t64, not-in: [bullseye, bookworm, focal, jammy], replaces: [libasound2]}
 - {apt: libcurl4, replaces: [libcurl3]}
 
 # Programs of Python and Node
@@ -133,6 +134,7 @@
 - {provides: [pipenv], python: pipenv}
 - {provides: [uv], python: uv}
 - {provides: [pnpm], node: pnpm}
+- {provides: [yarn], node: yarn}
 - {provides: [pm2, pm2-runtime], node: pm2}
 - {provides: [serve], node: serve}
 - {provides: [nodemon], node: nodemon}

@@ -62,8 +62,19 @@
 # BaseImage
 - name: images/debian-releases
   words: [wheezy, jessie, stretch, buster, bullseye, bookworm, trixie, forky, xenial, bionic, focal, jammy, noble]
+# The releases that Debian no longer supports, and the oldest that it does.
+- name: images/retired-releases
+  words: [wheezy, jessie, stretch, buster, bullseye]
+- name: images/supported-release
+  words: [bookworm]
 - name: images/other-systems
   words: [distroless, chiseled, windows, nanoserver, -ubi, oracle, azurelinux]
+
+# The folders whose files no service runs, and the parts of a name that mark a file to be copied and filled in.
+- name: project/sample-folders
+  words: [test, tests, __tests__, spec, e2e, fixtures, testdata, example, examples, samples, doc, docs]
+- name: project/template-words
+  words: [example, sample, template, dist, default, defaults, tpl, tmpl]
 
 # FailedBuild: the lines with which the earlier builder gives up, and those of tools that only sum up an error.
 - name: build/endings

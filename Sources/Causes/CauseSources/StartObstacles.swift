@@ -113,7 +113,8 @@ struct StartObstacles: CauseSource {
       return candidate
     }
     guard service.build == nil, service.node["pull_policy"]?.text == "never",
-      let image = service.image
+      let image = service.image,
+      !project.services.contains(where: { other in other.build != nil && other.image?.value == image.value })
     else { return nil }
     var candidate = Candidate(.imageMissing, "\(name) has no image", service: name)
     candidate.mark(

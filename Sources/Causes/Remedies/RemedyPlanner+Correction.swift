@@ -8,7 +8,7 @@ extension RemedyPlanner {
   /// The remedy of a correction: its edit, and then the build or the start that it needs.
   func remedy(_ correction: FileCorrection, of service: String?, for cause: FoundCause) -> Remedy {
     let files = correction.files
-    var step = Remedy.Step(correction.action)
+    var step = Remedy.Step(correction.action, command: correction.command.flatMap(Self.line))
     var remedy = Remedy(cause: cause.id, title: correction.action)
     if !files.isEmpty {
       step.kind = .edit
@@ -16,7 +16,9 @@ extension RemedyPlanner {
       step.withoutDiff = correction.action
       attach(files, note: "", to: &remedy)
     }
-    remedy.steps = [step] + nextSteps(after: correction, of: service)
+    remedy.steps = [step]
+    if let task = correction.remainingTask { remedy.steps.append(Remedy.Step(task)) }
+    remedy.steps += nextSteps(after: correction, of: service)
     if let caution = correction.caution {
       remedy.effect.add(RemedyEffect.Concern(caution))
     } else if !files.isEmpty {
@@ -27,6 +29,12 @@ extension RemedyPlanner {
     remedy.effect.isProvenByFiles = correction.isOfFailedBuild || service == nil
     decide(&remedy, files, for: cause)
     return remedy
+  }
+
+  private static func line(of words: [String], in folder: String) -> String? {
+    guard let command = ShellWord.line(words) else { return nil }
+    guard !folder.isEmpty else { return command }
+    return ShellWord.quoted(folder).map { quoted in "(cd \(quoted) && \(command))" }
   }
 
   /// The first of some services that gets one of the edited files through its image.

@@ -16,6 +16,10 @@ package struct DockerProgram: Sendable {
 
   private static let denial = "you have no permission to use the engine's socket"
 
+  private static let unreachable = ["Is the docker daemon running", "if the daemon is running", "Cannot connect to Podman"]
+  private static let startAdvice =
+    "(Start the engine: sudo systemctl start docker on Linux, or else Docker Desktop or its like.)"
+
   package let name: String
   package var isPodman: Bool { name.split(separator: "/").last?.contains("podman") == true }
   /// The variables that an invocation gets.
@@ -101,6 +105,9 @@ package struct DockerProgram: Sendable {
     if line.contains("permission denied while trying to connect") {
       return
         "\(name): permission denied: \(denial); join the group docker and log in again, or use sudo"
+    }
+    if unreachable.contains(where: { words in line.contains(words) }) {
+      return "\(name): \(line.prefix(300)) \(startAdvice)"
     }
     return line.isEmpty ? "\(name) failed and said nothing" : "\(name): \(line.prefix(300))"
   }

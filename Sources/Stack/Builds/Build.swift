@@ -10,6 +10,8 @@ package final class Build {
     package var context: String
     package var target: String?
     package var arguments: [String: String] = [:]
+    /// The names of `additional_contexts`, each of which replaces the stage of that name.
+    package var namedContexts: [String]?
 
     package init(dockerfile: String, context: String) {
       self.dockerfile = dockerfile
@@ -69,6 +71,10 @@ package final class Build {
   package var neededStages: [Stage] {
     var needed: Set<Int?> = [target?.index]
     for stage in stages.reversed() where needed.contains(stage.index) {
+      if let name = stage.name, options.namedContexts?.contains(name) == true {
+        needed.remove(stage.index)
+        continue
+      }
       needed.insert(stage.parent)
       for name in stage.steps.compactMap(\.copy?.from) {
         needed.insert(self.stage(named: name)?.index)

@@ -79,6 +79,11 @@ package struct FailingProcess {
     return all.first { dependency in !dependency.isForDevelopment } ?? all.first
   }
 
+  /// Whether its command starts a module, as `gunicorn main:app` does.
+  package func starts(module: String) -> Bool {
+    commands.contains { command in command.startModule(within: module) != nil }
+  }
+
   /// What the files say about a line of the container's log.
   package func mismatch(for line: Evidence) -> FileMismatch? {
     CommandMismatches(process: self).shellSyntax(loggedIn: line.text)
@@ -109,10 +114,12 @@ package struct FailingProcess {
     switch kind {
     case .path, .program:
       return programs.missingProgram(error.name, isSurelyProgram: kind == .program)
-        ?? paths.missing(error.name)
-    case .module: return programs.missingModule(error.name) ?? paths.missingModule(error.name)
+        ?? paths.missing(error.name) ?? programs.unknownProvider(of: error)
+    case .module:
+      return programs.missingModule(error.name) ?? programs.commandGivenToNode(error.name) ?? paths.missingModule(error.name)
+    case .lockFile: return LockFileMismatches(process: self, image: image).mismatch(for: error)
     case .pythonModule: return paths.missingPythonModule(error.name)
-    case .library: return programs.missingSystemPackage(error.name)
+    case .library: return programs.missingSystemPackage(error.name) ?? programs.unknownProvider(of: error)
     case .lineEnds: return scripts.startScriptWithWindowsLineEnds
     case .notExecutable:
       return scripts.notExecutable(error.name) ?? users.homeOfRoot(holding: error.name)
@@ -129,7 +136,7 @@ package struct FailingProcess {
       return step.flatMap { step in
         StepMismatches(step: step, image: image).mismatch(for: error, among: errors)
       }
-    case .refusal, .group, .external, .target, .mountTarget, .buildFile, .argument, .setting:
+    case .refusal, .group, .external, .target, .mountTarget, .buildFile, .argument, .setting, .network, .member, .attribute, .uninstalled:
       return nil
     }
   }

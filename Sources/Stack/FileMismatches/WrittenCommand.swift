@@ -51,6 +51,13 @@ struct WrittenCommand {
     words.flatMap { word in word.split(whereSeparator: " \t\n;".contains) }.map(String.init)
   }
 
+  /// The word such as `shop.main:app` that names a module, or one below it.
+  func startModule(within module: String) -> String? {
+    tokens.first { token in
+      token.hasPrefix(module + ":") || (token.hasPrefix(module + ".") && token.contains(":"))
+    }
+  }
+
   func place(marking word: String = "") -> Place { text.place(lines, marking: word) }
 
   func replacing(_ word: String, with new: String) -> SourceText? {

@@ -1,3 +1,5 @@
+import Findings
+import FileMismatches
 import Basics
 import Intake
 
@@ -5,18 +7,23 @@ import Intake
 package struct FailedImport {
   let ecosystem: Ecosystem
   /// The package's part of the module's name; nil if the error names none.
-  private(set) var module: String?
+  package private(set) var module: String?
   /// The name that an installed package lacks; nil if the package itself is missing.
-  private(set) var member: String?
+  package private(set) var member: String?
   /// Whether the error shows that the manifest asks for it, perhaps through another package.
   let isWanted: Bool
+  /// Whether a mistake in the project's code gives the same error, as with a missing attribute.
+  let mayBeOwnMistake: Bool
 
   init?(_ line: String) {
-    guard let ecosystem = Self.ecosystem(failingIn: line) else { return nil }
-    let uninstalled = ecosystem.match(.uninstalled, in: line)
-    let values = uninstalled ?? ecosystem.match(.missing, in: line) ?? [:]
-    (self.ecosystem, member, isWanted) = (ecosystem, values["member"], uninstalled != nil)
-    guard let name = values["module"] else { return }
+    guard let error = StatedError(Evidence(source: "", text: line)),
+      let ecosystem = Ecosystem.all.first(where: { known in known.name == error["ecosystem"] })
+    else { return nil }
+    self.ecosystem = ecosystem
+    member = error["member"]
+    isWanted = error.kind == .uninstalled
+    mayBeOwnMistake = error.kind == .attribute
+    guard let name = error["name"] else { return }
     guard name.trimmingPrefix("@").first?.isLetter == true, name.count < 200,
       name.allSatisfy({ $0.isAlphanumeric(or: "@/._-") })
     else { return nil }
@@ -29,15 +36,13 @@ package struct FailedImport {
     }
   }
 
-  private static func ecosystem(failingIn text: String) -> Ecosystem? {
-    Ecosystem.all.first { $0.match(.missing, in: text) ?? $0.match(.uninstalled, in: text) != nil }
-  }
+  
 
   /// The last ones in a log.
   package static func all(in log: ArraySlice<UInt8>) -> [FailedImport] {
-    guard ecosystem(failingIn: String(decoding: log, as: UTF8.self)) != nil else { return [] }
+    guard StatedError.hasFailedImport(String(decoding: log, as: UTF8.self)) else { return [] }
     let lines = log.split(separator: 0x0A).map { String(decoding: $0.prefix(2000), as: UTF8.self) }
-    return lines.compactMap(FailedImport.init).suffix(32).distinct(by: \.module)
+    return lines.filter(StatedError.hasFailedImport).suffix(64).compactMap(FailedImport.init).suffix(32).distinct(by: \.module)
   }
 
   /// The folder above the own module of this name to which a file belongs, if it does.

@@ -1,3 +1,4 @@
+import Findings
 import Basics
 import Platform
 import Redaction
@@ -8,9 +9,11 @@ import Redaction
 /// diff program, whatever the repository configures, and no protocol is allowed for a fetch.
 final class GitHistory {
   private let folder: ProjectFolder
+  private let root: String
   private let environment: [String: String]
   private var known: [String: PresentService.Former?] = [:]
 
+  private static let checkoutSeconds = 30.0
   private static let maxFiles = 12
   private static let maxBytes = 512 << 10
 
@@ -18,7 +21,8 @@ final class GitHistory {
   init?(_ folder: ProjectFolder, _ environment: [String: String]) {
     let parts = folder.path.split(separator: "/")
     let above = (0...parts.count).map { "/" + parts.prefix($0).joined(separator: "/") }
-    guard above.contains(where: { FileSystem.kind(of: $0 + "/.git") != nil }) else { return nil }
+    guard let root = above.last(where: { path in FileSystem.kind(of: path + "/.git") != nil }) else { return nil }
+    self.root = root
     self.folder = folder
     self.environment = environment.filter { ["PATH", "HOME", "XDG_CONFIG_HOME"].contains($0.key) }
       .merging([
@@ -50,11 +54,34 @@ final class GitHistory {
         "\n", with: now.contains(0x0D) ? "\r\n" : "\n")
     }
     guard let head = text(at: "HEAD") else { return nil }
-    guard now.elementsEqual(head.utf8),
+    guard now.elementsEqual(head.utf8), !isAsCloned(name),
       let commit = git("rev-list", "-1", "HEAD", "--", name)?.trimmingBlanks,
       commit.allSatisfy(\.isHexDigit), let old = text(at: commit + "^")
     else { return (head, nil) }
     return (old, String(commit.prefix(7)))
+  }
+
+  /// Whether a file was last written by the clone, which is no edit.
+  private func isAsCloned(_ name: String) -> Bool {
+    guard let cloned, let saved = folder.timeOfSaving(name) else { return false }
+    return saved.seconds(since: cloned) < Self.checkoutSeconds
+  }
+
+  /// The time of the clone, from the first line of the reflog: `OLD NEW WHO SECONDS ZONE\tclone: …`.
+  private lazy var cloned: Timestamp? = {
+    let first = ProjectFolder(root).text(of: ".git/logs/HEAD")?.prefix { character in !character.isNewline }
+    guard let parts = first?.split(separator: "\t"), parts.last?.hasPrefix("clone:") == true else { return nil }
+    return parts[0].split(separator: " ").dropLast().last.flatMap(Self.time)
+  }()
+
+  private static func time(_ seconds: Substring) -> Timestamp? {
+    UInt32(seconds).map { seconds in Timestamp(nanoseconds: Int64(seconds) * 1_000_000_000) }
+  }
+
+  /// The time of a file's last commit; nil if the file has been edited since.
+  func lastCommit(of name: String) -> Timestamp? {
+    guard git("cat-file", "blob", "HEAD:./\(name)") == folder.text(of: name) else { return nil }
+    return git("rev-list", "-1", "--timestamp", "HEAD", "--", name)?.split(separator: " ").first.flatMap(Self.time)
   }
 
   /// Whether git may store another form of a file, as it does with git-crypt and LFS.

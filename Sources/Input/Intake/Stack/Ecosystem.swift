@@ -6,7 +6,7 @@ import YAML
 /// A language with its packages: a row of `Patterns/tables/ecosystems.yaml`, which explains the keys.
 package struct Ecosystem: Sendable {
   package enum Key: String {
-    case name, missing, uninstalled, separator, namespaces, manifests, entries, affixes, prefixes
+    case name, resolve, separator, namespaces, manifests, entries, affixes, prefixes
     case installers, folders, beside, source
     case omitsDevelopment = "omits-development"
     case searchPath = "search-path"
@@ -17,7 +17,7 @@ package struct Ecosystem: Sendable {
 
   package static let all: [Ecosystem] = BuiltInPatterns.table("ecosystems").map { row in
     var ecosystem = Ecosystem(row: row)
-    for key: Key in [.missing, .uninstalled, .manifests, .entries] {
+    for key: Key in [.manifests, .entries] {
       ecosystem.templates[key] = ecosystem[key].compactMap { try? Template($0) }
     }
     return ecosystem
@@ -38,6 +38,11 @@ package struct Ecosystem: Sendable {
       return Dictionary(zip(template.placeholders.map(\.name), captures)) { first, _ in first }
     }
     return nil
+  }
+
+  /// The usual name of the package that has a module.
+  package func packageName(of module: String) -> String {
+    row["packages"]?[module]?.text ?? module.replacing("_", with: "-")
   }
 
   /// Whether a package has a module, as `PyYAML` has `yaml` and `psycopg2-binary` has `psycopg2`.

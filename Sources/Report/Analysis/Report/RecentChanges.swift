@@ -38,8 +38,8 @@ struct RecentChanges {
       let root = incident.root
       let failures = [incident.since, stack.lastError(of: root)].compactMap { $0 }
       let suspects = SuspectedChanges(stack: stack).suspects(of: root).map(\.shown)
-      let code = report.code.first { $0.service == root }?.file
-      let changes = suspects.isEmpty ? hints(for: root, before: failures, code: code) : suspects
+      
+      let changes = suspects.isEmpty ? hints(for: root, before: failures) : suspects
       return changes.prefix(Self.maxShown).map { change in
         var change = change
         let failure = failures.first { $0 >= change.time }
@@ -51,13 +51,13 @@ struct RecentChanges {
   }
 
   /// What the times alone suggest, for the services and files of which no earlier text is known.
-  private func hints(for root: String, before failures: [Timestamp], code: String?)
+  private func hints(for root: String, before failures: [Timestamp])
     -> [RecentChange]
   {
     let names = [root] + stack.model.reach(of: root).dropFirst().sorted()
     let containers = names.filter { !difference.comparedServices.contains($0) }
       .compactMap(stack.container)
-    let files = containers.flatMap { self.files(of: $0, before: failures, code: code) }
+    let files = containers.flatMap { self.files(of: $0, before: failures) }
       .sorted { $0.time > $1.time }.distinct(by: \.name)
     if let newest = files.first?.time {
       // What was saved long before the newest change has probably worked since.
@@ -70,7 +70,7 @@ struct RecentChanges {
   }
 
   /// The saved files that the container has got.
-  private func files(of container: ContainerInspection, before failures: [Timestamp], code: String?)
+  private func files(of container: ContainerInspection, before failures: [Timestamp])
     -> [RecentChange]
   {
     guard let known = stack.workspace?.services[container.service] else { return [] }
@@ -86,7 +86,7 @@ struct RecentChanges {
       else { return nil }
       let isRecent =
         failure.seconds(since: file.saved) <= Self.recent
-        && isEdited(file, among: known.files, isCode: file.path == code)
+        && isEdited(file, among: known.files)
       guard file.lines.map({ !$0.isEmpty }) ?? isRecent else { return nil }
       var change = RecentChange(
         service: container.service, kind: .file, name: file.path, time: file.saved)
@@ -96,9 +96,9 @@ struct RecentChanges {
   }
 
   /// Whether a file is newer than the checkout, in which all files have the same time.
-  private func isEdited(_ file: Workspace.File, among files: [Workspace.File], isCode: Bool) -> Bool
+  private func isEdited(_ file: Workspace.File, among files: [Workspace.File]) -> Bool
   {
-    isCode || files.contains { file.saved.seconds(since: $0.saved) > Self.copyTime }
+     files.contains { file.saved.seconds(since: $0.saved) > Self.copyTime }
   }
 
   /// The new image or container, where the events show that the service had another before.

@@ -1,4 +1,5 @@
 import Basics
+import BuiltInPatterns
 
 /// The names of a project's files, as far as a bounded walk has seen them.
 package struct ProjectListing: Codable, Equatable, Sendable {
@@ -28,6 +29,19 @@ package struct ProjectListing: Codable, Equatable, Sendable {
     if holdsEntry || unvisited.contains(path) || path.isEmpty { return .folder }
     let isUnseen = unvisited.contains { folder in folder.isEmpty || path.isWithin(folder) }
     return isUnseen ? .unknown : .absent
+  }
+
+  /// The file that is meant to be copied to a path, such as `.env.example` or `config.sample.yaml`.
+  package func template(of path: String) -> String? {
+    func words(of file: String) -> [String] {
+      (file.lastPathPart ?? "").lowercased().split(whereSeparator: "._-".contains).map(String.init)
+    }
+    let wanted = words(of: path)
+    let marks = BuiltInPatterns.words("project/template-words")
+    return files.first { file in
+      guard file.folderPrefix == path.folderPrefix, case let own = words(of: file), own != wanted else { return false }
+      return own.filter { word in !marks.contains(word) } == wanted
+    }
   }
 
   /// The files below a folder, by their paths from there.

@@ -11,7 +11,13 @@ package struct BaseImage: Sendable {
 
   private static let rows = BuiltInPatterns.table("base-images")
   private static let debianReleases = Set(BuiltInPatterns.words("images/debian-releases"))
+  private static let retiredReleases = Set(BuiltInPatterns.words("images/retired-releases"))
   private static let otherSystems = BuiltInPatterns.words("images/other-systems")
+
+  /// The oldest release of Debian that is supported, which has most of the older packages.
+  package static let supportedRelease: String = BuiltInPatterns.words("images/supported-release").joined()
+
+  package static func isRetired(release: String) -> Bool { retiredReleases.contains(release) }
 
   package init(_ text: String) {
     let reference = ImageReference(text)
@@ -35,12 +41,48 @@ package struct BaseImage: Sendable {
   /// How many numbers a usual tag has: one in `node:22`, two in `python:3.13`.
   package var versionPartCount: Int? { row?["version-parts"]?.text.flatMap(Int.init) }
 
-  /// The tag of another version, without a release of the system, which that version may not have.
-  package func tag(forVersion version: String) -> String {
-    let variant = tagParts.dropFirst(runtimeVersion == nil ? 0 : 1)
-      .filter { part in !Self.debianReleases.contains(part) && part != "latest" }
-      .map { part in part.hasPrefix("alpine") ? "alpine" : part }
-    return ([version] + variant).joined(separator: "-")
+  /// The release of Debian or Ubuntu that its tag names.
+  package var release: String? { tagParts.first(where: Self.debianReleases.contains) }
+
+  /// The image of another version on the same release.
+  ///
+  /// New versions are not published for a retired release, or for an old one of Alpine.
+  package func name(forVersion version: String) -> String {
+    let variant = tagParts.dropFirst(runtimeVersion == nil ? 0 : 1).filter { part in part != "latest" }
+    let published = variant.map { part -> String in
+      if Self.isRetired(release: part) { return Self.supportedRelease }
+      return part.hasPrefix("alpine") ? "alpine" : part
+    }
+    return name(withTag: [version] + published)
+  }
+
+  /// The oldest version of its runtime that is published for the supported release.
+  package var oldestSupportedVersion: String? { row?["supported-from"]?.text }
+
+  /// The same runtime on the supported release; nil unless that image is known to be published.
+  package var nameOnSupportedRelease: String? {
+    guard !reference.hasDigest else { return nil }
+    let variant = tagParts.dropFirst().filter { part in part != release }
+    if reference.repository == "debian" {
+      return name(withTag: [Self.supportedRelease] + variant.filter { part in part == "slim" })
+    }
+    guard let oldestSupportedVersion, let runtimeVersion, let versionPartCount else { return nil }
+    // Only the last patch of a series is built for a later release.
+    let series = Self.numbers(of: runtimeVersion).prefix(versionPartCount)
+    let version = series.map(String.init).joined(separator: ".")
+    guard !series.lexicographicallyPrecedes(Self.numbers(of: oldestSupportedVersion)),
+      row?["skipped"]?.texts.contains(version) != true
+    else { return nil }
+    return name(withTag: [version] + variant + [Self.supportedRelease])
+  }
+
+  private static func numbers(of version: String) -> [Int] {
+    version.split(separator: ".").compactMap { part in Int(part) }
+  }
+
+  private func name(withTag parts: [String]) -> String {
+    let repository = text.dropLast(reference.tag.map { tag in tag.count + 1 } ?? 0)
+    return "\(repository):\(parts.joined(separator: "-"))"
   }
 
   /// Nil if it is unknown, or if there is none.

@@ -33,6 +33,12 @@ package struct SystemPackage: Sendable {
 
   package func names(for manager: PackageManager) -> [String] { row[manager.rawValue]?.texts ?? [] }
 
+  /// Whether a release may have it; an image whose tag names none may be of any.
+  package func isAvailable(in release: String?) -> Bool {
+    guard let release else { return true }
+    return row["not-in"]?.texts.contains(release) != true
+  }
+
   /// The package that has it for a language, `python` or `node`.
   package func name(forRuntime runtime: String) -> String? { row[runtime]?.text }
 

@@ -45,6 +45,15 @@ package struct Step: Sendable {
   package var keyword: String { instruction.keyword }
   package var line: Int { instruction.lines.lowerBound }
 
+  /// Whether it gives a name to apt or apk; in `apt-get install git && curl …`, curl is no package.
+  package func installs(_ package: String) -> Bool {
+    guard keyword == "RUN" else { return false }
+    return instruction.arguments.split(whereSeparator: "&;|".contains).contains { command in
+      let words = command.split(whereSeparator: " \t=".contains)
+      return !Set(words).isDisjoint(with: ["apt-get", "apt", "apk"]) && words.contains(package[...])
+    }
+  }
+
   /// Whether it is a `RUN` with one of some words, alone or with a version: `curl`, `curl=8.1`.
   package func runs(anyOf wanted: [String]) -> Bool {
     keyword == "RUN"

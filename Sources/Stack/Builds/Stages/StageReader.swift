@@ -13,10 +13,15 @@ struct StageReader {
 
   private static let maxVariables = 256
   private static let maxStages = 64
+  private static let platformArguments = [
+    "TARGETPLATFORM", "TARGETOS", "TARGETARCH", "TARGETVARIANT", "BUILDPLATFORM", "BUILDOS", "BUILDARCH", "BUILDVARIANT",
+  ]
 
   init(_ dockerfile: Dockerfile, arguments: [String: String]) {
     escape = dockerfile.escape
     givenArguments = arguments
+    // The builder sets these, so their values are unknown and no default applies.
+    for name in Self.platformArguments { globalArguments[name] = "${}" }
     let stageCount = dockerfile.instructions.count { instruction in instruction.keyword == "FROM" }
     guard stageCount <= Self.maxStages else { return }
     for instruction in dockerfile.instructions {
@@ -27,7 +32,7 @@ struct StageReader {
         add(instruction, toStage: index)
       } else if instruction.keyword == "ARG" {
         for (name, value) in lexer.assignments(of: instruction) {
-          globalArguments[name] = givenArguments[name] ?? value
+          globalArguments[name] = givenArguments[name] ?? value ?? globalArguments[name]
         }
       }
     }

@@ -1,3 +1,4 @@
+import Builds
 import Basics
 import ComposeFile
 package import Findings
@@ -11,7 +12,7 @@ extension StackChecks {
     guard let check = service.healthcheck,
       let program = check.programs.first(where: { program in
         service.officialProduct?.lacks.contains(program) ?? false
-          || service.slimBaseLacks(program)
+          || service.slimBaseLacks(program, built: stack.build(of: service.name)?.image)
       })
     else { return nil }
     return CheckRule("compose/healthcheck-command-missing").finding(
@@ -133,12 +134,23 @@ extension Healthcheck {
 
 extension ComposeService {
   /// Whether the program is curl or wget, which slim images such as `python:3.11.2-slim` lack.
-  fileprivate func slimBaseLacks(_ program: String) -> Bool {
-    guard let image = imageReference, image.isOfficial, build == nil,
+  fileprivate func slimBaseLacks(_ program: String, built: ImageState?) -> Bool {
+    guard let image = build == nil ? imageReference : built?.base.reference, image.isOfficial,
+      built?.mayAdd(program) != true,
       ["python", "node", "ruby", "php", "openjdk", "golang", "debian", "ubuntu"].contains(
         image.name)
     else { return false }
     let isSlim = image.tag?.contains("slim") ?? false
     return isSlim && ["curl", "wget"].contains(program)
+  }
+}
+
+extension ImageState {
+  /// Whether a step may bring a program: by its name, with another package, by a script or from an image.
+  fileprivate func mayAdd(_ program: String) -> Bool {
+    steps.contains { step in
+      step.instruction.text.contains(program) || step.copy?.from != nil
+        || step.runs(anyOf: ["apt-get", "apt", "sh", "bash", "make"] + step.words.filter(Self.isScriptName))
+    }
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import Findings
 import StackModel
@@ -82,6 +83,7 @@ extension StackChecks {
     let names: [String]
     switch kind {
     case "postgres":
+      if Self.predatesPasswordRule(server.imageReference?.tag ?? "") { return nil }
       if server[environment: "POSTGRES_HOST_AUTH_METHOD"]?.value == "trust" { return nil }
       names = ["POSTGRES_PASSWORD", "POSTGRES_PASSWORD_FILE"]
     case "mysql":
@@ -105,6 +107,16 @@ extension StackChecks {
       "\(server.officialProduct?.title ?? "The image") gets no superuser password"
         + (unset.first.map { ": \($0) is not set" } ?? ""),
       at: given.map { $0.evidence }, values: ["variable": unset])
+  }
+
+  /// The first release of each series of PostgreSQL whose image demands a password.
+  private static let firstWithPasswordRule: [[Int]] = [[9, 4, 26], [9, 5, 21], [9, 6, 17], [10, 12], [11, 7], [12, 2]]
+
+  private static func predatesPasswordRule(_ tag: String) -> Bool {
+    let version = tag.prefix { character in character != "-" }.split(separator: ".").compactMap { part in Int(part) }
+    return firstWithPasswordRule.contains { first in
+      first.dropLast() == version.dropLast() && version.lexicographicallyPrecedes(first)
+    }
   }
 
   private func shm(_ server: ComposeService) -> Finding? {

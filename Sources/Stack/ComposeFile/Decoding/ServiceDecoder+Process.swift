@@ -31,9 +31,11 @@ extension ServiceDecoder {
 
   private func build(_ node: ComposeNode) -> ComposeBuild? {
     guard let build = node["build"], !build.isNull else { return nil }
+    // A context that is not written is the folder of the service's own file, not of one that it extends.
+    let context = build.text == nil ? build["context"] : build
     return ComposeBuild(
-      context: build.text ?? build["context"]?.text, dockerfile: build["dockerfile"]?.text,
-      target: build["target"]?.text)
+      context: context?.text, dockerfile: build["dockerfile"]?.text, target: build["target"]?.text,
+      folder: folders[(context ?? node).origin.file])
   }
 
   /// The texts of a map by key; nulls are empty.

@@ -13,6 +13,8 @@ package struct ComposeProject: Sendable {
   package var mainFiles: [String] = []
   /// The files from which variables are interpolated: `.env`, or what `--env-file` named.
   package var environmentFiles: [String] = []
+  /// The same for the projects under `include`.
+  package var includedEnvironmentFiles: [String] = []
   /// In the order of the files.
   package var services: [ComposeService] = []
   package var volumes: [TopLevelResource] = []
@@ -67,6 +69,7 @@ package struct ComposeProject: Sendable {
     root = loader.load(paths, scope: scope)
     warnings += loader.warnings
     self.files = loader.files
+    includedEnvironmentFiles = loader.includedEnvironmentFiles
     mainFiles = paths
     self.environmentFiles = environmentFiles
     let active =

@@ -19,6 +19,7 @@ extension ComposeLoader {
         item["env_file"] == nil ? ProjectPath.joined(folder, file) : ProjectPath.joined(from, file)
       guard let path, let bytes = readFile(path) else { continue }
       scope = DotEnvFile(bytes, file: path, scope: scope).scope
+      includedEnvironmentFiles.append(path)
     }
     scope.settle()
     var tree: ComposeNode?

@@ -10,6 +10,8 @@ struct ComposeLoader {
   let readFile: ComposeProject.FileReader
   private(set) var warnings: [ComposeWarning] = []
   private(set) var files: [String] = []
+  /// The env files of included projects.
+  var includedEnvironmentFiles: [String] = []
   /// The base folder for the relative paths of each file.
   private(set) var folders: [String: String] = [:]
   /// How many more nodes the files may have.

@@ -1,3 +1,4 @@
+import StackModel
 import Basics
 import Builds
 import Findings
@@ -23,10 +24,11 @@ struct CopyMismatches {
     if let name = copy.from {
       return build.stage(named: name).map { stage in missing(source, in: stage) }
     }
-    if build.listing.presence(of: build.projectPath(source.path)).exists {
-      return image.exclusion(of: source.path)
+    return switch build.listing.presence(of: build.projectPath(source.path)) {
+    case .file, .folder: image.exclusion(of: source.path)
+    case .unknown: image.exclusion(of: source.path) ?? missing(source)
+    case .absent: missing(source)
     }
-    return missing(source)
   }
 
   /// The mismatch that the files prove without a log.
@@ -84,11 +86,24 @@ struct CopyMismatches {
       )
       .corrected("Make \(folder) the context, and write the sources of each COPY from there")
     }
-    return FileMismatch(.file, "the build's context, \(context), has no \(source.path)", at: place)
-      .corrected("Create \(build.projectPath(source.path)) before the build").asLikely
+    return absent(source.path, at: place)
   }
 
-  /// The one path of the context that has the same end, or is spelt nearly the same.
+  private func absent(_ source: String, at place: Place) -> FileMismatch {
+    var mismatch = FileMismatch(.file, "the build's context, \(context), has no \(source)", at: place).asLikely
+    let path = build.projectPath(source)
+    if let lock = LockFile(path) {
+      mismatch.correction = lock.correction
+    } else if let template = build.listing.template(of: path) {
+      mismatch.correction = FileCorrection("Create \(path) from \(template), and check its values")
+      mismatch.correction?.command = (["cp", "-n", "./" + template, "./" + path], "")
+    } else {
+      mismatch.correction = FileCorrection("Create \(path) before the build, or correct that path")
+    }
+    return mismatch
+  }
+
+  /// The same path as seen from the project's or the Dockerfile's folder, or one that is spelt nearly the same.
   private func intended(_ path: String) -> String? {
     func exists(_ other: String) -> Bool {
       build.listing.presence(of: build.projectPath(other)).exists
@@ -105,11 +120,7 @@ struct CopyMismatches {
     {
       return beside
     }
-    let namesakes = build.contextFiles.filter { file in
-      file.hasSuffix("/" + path) || path.hasSuffix("/" + file)
-    }
-    return namesakes.count == 1
-      ? namesakes[0] : PathMismatches.similar(to: path, among: build.contextFiles)
+    return PathMismatches.similar(to: path, among: build.contextFiles)
   }
 
   /// The destination may be the same word, and stays.

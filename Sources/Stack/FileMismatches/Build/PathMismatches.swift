@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Basics
 import Builds
 import ComposeFile
@@ -12,6 +13,7 @@ struct PathMismatches {
 
   private var build: Build { image.build }
 
+  private static let sampleFolders = Set(BuiltInPatterns.words("project/sample-folders"))
   private static let moduleEndings = ["", ".js", ".ts", ".mjs", ".cjs", ".json", "/index.js"]
 
   /// The project's files by their paths in the container, where a mount replaces those of the image.
@@ -59,7 +61,7 @@ struct PathMismatches {
     else { return nil }
     return [stem + ".py", stem].firstResult { path in hiddenByMount(path) ?? ignored(path) }
       ?? process.commands.firstResult { command in startModule(name, of: command, in: folder) }
-      ?? notCopied(stem + ".py") ?? notCopied(stem)
+      ?? notCopied(stem + ".py") ?? notCopied(stem) ?? unknownStartModule(name, in: folder)
   }
 
   private func reason(forMissing path: String) -> FileMismatch? {
@@ -111,7 +113,12 @@ struct PathMismatches {
 
   private func namesakes(of path: String) -> [String] {
     let ending = "/" + (path.lastPathPart ?? "")
-    return visibleFiles.keys.filter { other in other.hasSuffix(ending) }
+    return visibleFiles.keys.filter { other in other.hasSuffix(ending) && !Self.isSample(other) }
+  }
+
+  /// Whether a file belongs to tests or documents, and so never stands in for its namesake.
+  private static func isSample(_ path: String) -> Bool {
+    path.split(separator: "/").dropLast().map(String.init).contains(where: sampleFolders.contains)
   }
 
   private func elsewhere(_ path: String) -> FileMismatch? {
@@ -169,15 +176,10 @@ struct PathMismatches {
   private func startModule(_ name: String, of command: WrittenCommand, in folder: String)
     -> FileMismatch?
   {
-    let modules = command.tokens.filter { token in token.contains(":") }.map { token in
-      String(token.prefix { character in character != ":" })
-    }
-    guard
-      let module = modules.first(where: { module in module == name || module.hasPrefix(name + ".") }
-      ),
+    guard let token = command.startModule(within: name),
+      case let module = String(token.prefix { character in character != ":" }),
       case let found = namesakes(of: module.replacing(".", with: "/") + ".py"), found.count == 1,
-      let inner = ImagePath.remainder(of: found[0], below: folder), inner.isPlainName,
-      let token = command.tokens.first(where: { token in token.hasPrefix(module + ":") })
+      let inner = ImagePath.remainder(of: found[0], below: folder), inner.isPlainName
     else { return nil }
     let right = String(inner.dropLast(".py".count)).replacing("/", with: ".")
     return FileMismatch(
@@ -186,6 +188,21 @@ struct PathMismatches {
     )
     .corrected(
       "Start \(right)", by: command.replacing(token, with: right + token.dropFirst(module.count)))
+  }
+
+  /// The place alone, since only the user knows which module is meant.
+  private func unknownStartModule(_ name: String, in folder: String) -> FileMismatch? {
+    let files = visibleFiles.keys.compactMap { path in ImagePath.remainder(of: path, below: folder) }
+    let modules = files.filter { file in file.hasSuffix(".py") && !file.contains("/") }.sorted()
+    let present = modules.isEmpty ? "" : ", only \(modules.listed(max: 4))"
+    return process.commands.firstResult { command in
+      guard let token = command.startModule(within: name) else { return nil }
+      return FileMismatch(
+        .command, "the folder \(folder) has no module \(name) for \(command.name) to start\(present)",
+        at: command.place(marking: token)
+      )
+      .corrected("Name the module of the application at \(command.place().location)", needsBuild: !command.isOfCompose)
+    }
   }
 
   private func misspeltImport(_ path: String) -> FileMismatch? {
@@ -295,10 +312,25 @@ struct PathMismatches {
     guard process.step == nil, !isMounted(path), let (command, word) = use(of: path),
       word.contains(where: "/.".contains)
     else { return nil }
+    if command.words.first == word, let copy = stageCopy(to: path) {
+      return FileMismatch(
+        .program, "the build copies \(path), so \(image.state.base.text) lacks the loader or interpreter that it asks for",
+        at: image.place(of: copy)
+      )
+      .corrected("Link it statically, or run it on the system that has built it").asLikely
+    }
     return FileMismatch(
       .command, "the image has no \(path), which \(command.name) starts",
       at: command.place(marking: word)
     ).asLikely
+  }
+
+  /// The step that takes exactly this file from another stage; the build would have failed without it.
+  private func stageCopy(to path: String) -> Step? {
+    image.state.steps.last { step in
+      guard let copy = step.copy, copy.from != nil else { return false }
+      return copy.sources.contains { source in source.isLiteral && copy.targets(of: source.path).contains(path) }
+    }
   }
 
   /// Whether a file may be kept out of images on purpose.

@@ -18,7 +18,7 @@ struct ProgramMismatches {
     else { return nil }
     guard isSurelyProgram else { return missingSystemPackage(name) }
     let checks = [
-      otherPackageManager, inWorkingFolder, ofDependency, ofOtherStage, missingSystemPackage,
+      otherPackageManager, inWorkingFolder, inVirtualEnvironment, ofDependency, ofOtherStage, missingSystemPackage,
       unlistedTool,
     ]
     return checks.firstResult { check in check(name) }
@@ -43,7 +43,7 @@ struct ProgramMismatches {
     func lacking(_ names: [String]) -> [String] {
       names.filter { name in
         !(state.steps + [process.step].compactMap(\.self)).contains { step in
-          Self.installs(name, step)
+          step.installs(name)
         }
       }
     }
@@ -59,27 +59,49 @@ struct ProgramMismatches {
     if let user = package.users.firstResult(process.dependency) {
       statement = "the package \(user.name) (\(user.location)) is compiled, and " + statement
     } else if let stage = state.otherStages.first(where: { stage in
-      stage.steps.contains { step in Self.installs(first, step) }
+      stage.steps.contains { step in step.installs(first) }
     }) {
       statement += ", and only the stage \(stage.reference) installs it"
     }
-    return FileMismatch(
+    let mismatch = FileMismatch(
       name.contains(".") ? .module : .program, statement,
-      at: image.place(of: image.from, marking: state.base.text)
-    )
-    .corrected(
-      "Install \(names.joined(separator: ", ")) in the image",
-      by: installing(manager.installCommand, names))
+      at: image.place(of: image.from, marking: state.base.text))
+    guard package.isAvailable(in: state.base.release) else {
+      return mismatch.corrected("Do without \(name), since this release has no package of it")
+    }
+    let action = "Install \(names.joined(separator: ", ")) in the image"
+    guard isKnownToBuildAsRoot else { return mismatch.corrected(action + ", as root") }
+    return mismatch.corrected(action, by: installing(manager.installCommand, names))
   }
 
-  private static func installs(_ package: String, _ step: Step) -> Bool {
-    // In `apt-get install git && curl …`, curl is no package.
-    step.keyword == "RUN"
-      && step.instruction.arguments.split(whereSeparator: "&;|".contains).contains { command in
-        let words = command.split(whereSeparator: " \t=".contains)
-        return !Set(words).isDisjoint(with: ["apt-get", "apt", "apk"])
-          && words.contains(package[...])
-      }
+  /// An unknown base image may have set another user.
+  private var isKnownToBuildAsRoot: Bool {
+    state.base.isKnown || state.base.reference.isOfficial || state.lastRun(of: state.packageManager?.programs ?? []) != nil
+  }
+
+  /// The place and the reason alone, for a program or a library of which no package is known.
+  func unknownProvider(of error: StatedError) -> FileMismatch? {
+    let name = error.name
+    guard error.kind != .path, name.isPlainName, !name.contains("/"), !name.hasSuffix(".sh"),
+      process.dependency(named: name) == nil,
+      !state.steps.contains(where: { step in step.keyword == "RUN" && step.instruction.arguments.contains(name) })
+    else { return nil }
+    let named = process.command(naming: name)?.place(marking: name)
+    let mismatch = FileMismatch(
+      error.kind == .library ? .module : .program,
+      "the base image \(state.base.text) lacks \(name), and no step installs it by that name",
+      at: named ?? image.place(of: image.from, marking: state.base.text))
+    // A word of the start command may be misspelt, or a program of the project.
+    guard named == nil || process.step != nil else { return mismatch.asLikely }
+    return mismatch.corrected("Install the package that has \(name) in \(image.dockerfile.path)").asLikely
+  }
+
+  /// The entrypoint of Node's image gives a command that is not in `PATH` to node, as a file.
+  func commandGivenToNode(_ path: String) -> FileMismatch? {
+    guard let program = process.commands.first?.words.first,
+      ImagePath.absolute(program, in: process.workingFolder) == path
+    else { return nil }
+    return ofDependency(program)
   }
 
   /// Installs before the project's files are copied, so that the cache keeps the packages, but after
@@ -138,6 +160,18 @@ struct ProgramMismatches {
   private var installingStage: Stage? {
     guard Self.installation(among: state.steps) == nil else { return nil }
     return state.otherStages.first { stage in Self.installation(among: stage.steps) != nil }
+  }
+
+  /// uv installs into `.venv`, and a second copy of a program outside of it would not find its packages.
+  private func inVirtualEnvironment(_ name: String) -> FileMismatch? {
+    guard let step = Self.installation(among: state.steps), step.runs(anyOf: ["sync"]), !step.runs(anyOf: ["--system", "pipenv", "poetry"]),
+      SystemPackage(providing: name)?.name(forRuntime: "python") != nil || process.dependency(named: name) != nil,
+      let folder = ImagePath.absolute(".venv/bin", in: step.process.workingFolder),
+      step.process.environment["UV_PROJECT_ENVIRONMENT"] == nil,
+      state.process.environment["PATH"]?.contains(".venv") != true
+    else { return nil }
+    return FileMismatch(.program, "the programs of uv sync are in \(folder), which is not in PATH", at: place(naming: name))
+      .corrected("Add that folder to PATH", by: image.inserting(["ENV PATH=\(folder):$PATH"], after: step))
   }
 
   private func ofDependency(_ name: String) -> FileMismatch? {
@@ -244,13 +278,16 @@ struct ProgramMismatches {
         step.keyword == "RUN" && step.instruction.arguments.contains(package)
       })
     else { return nil }
+    let mismatch = FileMismatch(
+      .program, "neither the Dockerfile nor a manifest installs \(package)", at: place(naming: name))
+    // These tools have an environment of their own, which pip would miss.
+    guard state.lastRun(of: ["uv", "poetry", "pipenv"]) == nil else {
+      return mismatch.corrected("Add \(package) to the project's dependencies")
+    }
     let command = runtime == "python" ? "pip install" : "npm install -g"
     let edit =
       image.insertingAsRoot("\(command) \(package)", after: Self.installation(among: state.steps))
       ?? installing(command, [package])
-    return FileMismatch(
-      .program, "neither the Dockerfile nor a manifest installs \(package)", at: place(naming: name)
-    )
-    .corrected("Install \(package) in the image", by: edit)
+    return mismatch.corrected("Install \(package) in the image", by: edit)
   }
 }

@@ -87,6 +87,10 @@ package struct ProvenMismatches {
     var mismatch = FileMismatch(
       .file, "the project has no \(hasContext ? options.dockerfile : options.context)",
       at: text.place(lines, marking: written))
+    if written.isEmpty, listing.files.contains(ImagePath.joined(options.context, "Containerfile")) {
+      mismatch.statement += "; only Podman takes the Containerfile by itself"
+      return mismatch.corrected("For Docker, set dockerfile: Containerfile").asLikely
+    }
     let others = listing.files(below: options.context).filter(Dockerfile.isName)
     if !others.isEmpty { mismatch.statement += "; the context has \(others.listed(max: 3))" }
     guard others.count == 1, others[0].isPlainName else { return mismatch.asLikely }

@@ -58,9 +58,9 @@ struct RuntimeMismatches {
       && stage.base.runtimeVersion == own.runtimeVersion
     {
       guard !stage.base.reference.hasDigest else { return nil }
-      let name = stage.base.text.prefix { character in character != ":" }
+      
       edited = edited?.replacing(
-        stage.base.text, with: "\(name):\(stage.base.tag(forVersion: version))",
+        stage.base.text, with: stage.base.name(forVersion: version),
         in: stage.steps[0].instruction.lines)
     }
     return edited

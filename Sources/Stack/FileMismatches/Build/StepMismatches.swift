@@ -22,10 +22,7 @@ struct StepMismatches {
     case .confirmation: unconfirmed
     case .bundler: missingBundler(error.version)
     case .instruction: unknownInstruction
-    case .baseImage:
-      FileMismatch(
-        .setting, "the registry has no \(base.text), or gives it only after docker login",
-        at: image.place(of: step, marking: base.text))
+    case .baseImage: unknownImage
     default: nil
     }
   }
@@ -79,7 +76,8 @@ struct StepMismatches {
     var edited: SourceText? = image.dockerfile
     var successors: [String] = []
     for name in names {
-      guard let new = SystemPackage(replacing: name)?.names(for: manager).first, new != name else {
+      guard let package = SystemPackage(replacing: name), package.isAvailable(in: base.release),
+ let new = package.names(for: manager).first, new != name else {
         return mismatch
       }
       successors.append(new)
@@ -111,24 +109,20 @@ struct StepMismatches {
   }
 
   private func goneRelease(_ error: StatedError) -> FileMismatch? {
-    guard [".debian.org", ".debian.net", ".ubuntu.com"].contains(where: error.name.containsBytes)
-    else {
-      return FileMismatch(
-        .setting, "the repository \(error.name) has nothing for \(error.version)",
-        at: image.place(of: step))
+    RetiredRelease(step: step, image: image).mismatch(for: error)
+  }
+
+  /// The builder takes a `--from` that names no stage for an image.
+  private var unknownImage: FileMismatch {
+    let name = step.copy?.from ?? base.text
+    let place = image.place(of: step, marking: name)
+    let stages = image.build.stages[..<step.stage].compactMap(\.name)
+    guard step.copy != nil, !stages.isEmpty, !name.contains(where: "/:".contains) else {
+      return FileMismatch(.setting, "the registry has no \(name), or gives it only after docker login", at: place)
+        .corrected("Correct its name and tag, or log in")
     }
-    let release = error.version.prefix(while: \.isLetter)
-    let adding = (image.state.steps + [step]).first { step in step.runs(anyOf: [error.version]) }
-    guard adding == nil else {
-      return FileMismatch(
-        .setting, "the mirrors no longer have \(error.version)",
-        at: adding.map { step in image.place(of: step, marking: error.version) })
-    }
-    return FileMismatch(
-      .setting, "the base image \(base.text) is of \(release), which the mirrors no longer serve",
-      at: image.place(of: image.from, marking: base.text)
-    )
-    .corrected("Take a base image of a supported release")
+    return FileMismatch(.setting, "no stage is called \(name), only \(stages.listed(max: 4))", at: place)
+      .corrected("Write the name of a stage after --from")
   }
 
   private var unconfirmed: FileMismatch {

@@ -104,9 +104,7 @@ package struct FailedBuild {
       + [ending].compactMap(\.self).filter { line in
         !line.text.hasPrefix("process \"") && !line.text.hasPrefix("The command '")
       }
-    return lines.reversed().compactMap(StatedError.init).sorted { one, other in
-      one.rank < other.rank
-    }
+    return StatedError.ranked(lines, warnings: output.filter(Self.isSummary))
   }
 
   /// The line that says best why the build has failed.

@@ -9,6 +9,8 @@ package struct StatedError {
   /// What the error says is missing or wrong.
   package enum Kind: String, Sendable {
     case refusal, group, user, external, instruction, target, package, release, confirmation
+    case network,  member, attribute, uninstalled
+    case lockFile = "lock-file"
     case runtime, library, program, bundler, module, denied, path, argument, setting
     case mountTarget = "mount-target"
     case buildFile = "build-file"
@@ -49,12 +51,31 @@ package struct StatedError {
     return nil
   }
 
+  /// The known errors among the lines of one output, the most telling first.
+  ///
+  /// A package manager only warns of a failed download, and then calls each package unknown.
+  static func ranked(_ lines: [Evidence], warnings: [Evidence]) -> [StatedError] {
+    let errors = lines.reversed().compactMap(StatedError.init).sorted { one, other in
+      one.rank < other.rank
+    }
+    guard errors.first?["needs-network"] != nil else { return errors }
+    let all = errors + warnings.reversed().compactMap(StatedError.init)
+    return all.filter { error in error.kind == .network }.prefix(1) + errors
+  }
+
+  /// Whether a text has a failed import; this tries only a few rows.
+  package static func hasFailedImport(_ text: String) -> Bool {
+    importTemplates.contains { template in template.captures(in: text) != nil }
+  }
+
+  private static let importTemplates: [Template] = rows.filter { row in row.node["ecosystem"] != nil }.flatMap(\.templates)
+
   package var kind: Kind? { self["kind"].flatMap(Kind.init) }
   package var name: String { self["name"] ?? "" }
   var version: String { self["version"] ?? "" }
 
   /// A captured value, or a text of the row with the captured values filled in.
-  subscript(key: String) -> String? {
+  package subscript(key: String) -> String? {
     values[key]
       ?? Self.rows[rank].node[key]?.text.map { text in
         values.reduce(text) { text, value in text.replacing("{\(value.key)}", with: value.value) }

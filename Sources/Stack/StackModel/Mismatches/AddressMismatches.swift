@@ -54,11 +54,20 @@ struct AddressMismatches {
     // A service with a port of its own may hand the address to browsers, for which it is right.
     let isOwnUse =
       intended.isOfItsKind && endpoint.scheme?.hasPrefix("http") != true || connection.isUpstream
-      || intended.isSure && client.ports.isEmpty
+      || intended.isSure && client.ports.isEmpty && !isPublicAddress(of: intended.service)
     let certainty: SettingMismatch.Certainty =
       !isOwnUse
       ? .doubtful : seen.isSettled && intended.isOfItsKind && intended.isSure ? .proven : .likely
     return wrongHost(.localhost, intended, certainty, "that is \(client.name) itself")
+  }
+
+  /// Whether the server has the same URL of its own published port, as for the links that it writes.
+  private func isPublicAddress(of server: ComposeService) -> Bool {
+    let setting = connection.host.setting
+    guard endpoint.scheme?.hasPrefix("http") == true, let port = connection.requestedPort,
+      server[environment: setting.name]?.value == setting.text
+    else { return false }
+    return server.ports.contains { mapping in mapping.published?.contains(port) == true }
   }
 
   private func wrongHost(

@@ -4,6 +4,10 @@ package struct FileCorrection: Sendable {
   package var action: String
   /// The corrected files by their paths in the input; empty where no edit is certain.
   package var files: [String: [UInt8]] = [:]
+  /// The words of a command that makes the change on the host, and its folder in the project.
+  package var command: (words: [String], folder: String)?
+  /// What the user has to do after the edit, before anything can start.
+  package var remainingTask: String?
   /// What the edit changes besides the fault.
   package var caution: String?
   /// Whether a change by hand takes effect only in a new image.

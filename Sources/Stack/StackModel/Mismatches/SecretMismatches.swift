@@ -43,6 +43,7 @@ struct SecretMismatches {
       !stack.settings(of: service.name).contains { $0.text.contains(secret.text) }
     }
     let unmatched = own.filter { secret in !demanded.contains { $0.text == secret.text } }
+    guard !lacking.isEmpty else { return nil }
     let others = stack.clients(of: server).flatMap { stack.settings(of: $0.name) }
     func likeness(_ wrong: Setting, _ right: Setting) -> Int {
       // Names that differ belong together if another client has the secret under this name, or

@@ -44,7 +44,8 @@ package struct Product: Sendable {
   /// How its image sets up logins; nil where that is not known.
   let logins: LoginSettings?
   /// `private`: not meant for the host's network; `starts-slowly`: accepts connections only some time
-  /// after its container starts; `saves-at-stop`: needs time to end.
+  /// after its container starts; `saves-at-stop`: needs time to end; `reads-named-file`: has no
+  /// default configuration file.
   package let traits: Set<String>
   /// A lower bound for the memory of an idle server, in MiB.
   package let idleMebibytes: Int?

@@ -9,14 +9,15 @@ extension ComposeProject {
       node["dockerfile_inline"] == nil,
       case let written = build.context ?? ".", !written.contains(":")
     else { return nil }
-    // The paths of an override are those of the first file; an included file has its own.
-    let origin = (node["context"] ?? node).origin.file
-    let folder = ProjectPath.folder(of: mainFiles.contains(origin) ? mainFiles[0] : origin)
+    let folder = build.folder ?? ProjectPath.folder(of: mainFiles.first ?? "")
     guard let context = ProjectPath.joined(folder, written + "/Dockerfile").map(ProjectPath.folder),
       let dockerfile = ProjectPath.joined(context, build.dockerfile ?? "Dockerfile")
     else { return nil }
     var options = Build.Options(dockerfile: dockerfile, context: context)
     options.target = build.target
+    options.namedContexts = node["additional_contexts"].map { contexts in
+      contexts.entries.map(\.key) + contexts.items.compactMap(\.text?.assignment?.name)
+    }
     for entry in node["args"]?.entries ?? [] {
       options.arguments[entry.key] = Self.argument(entry.value.text, from: entry.value)
     }
@@ -86,8 +87,10 @@ extension Stack {
     guard let build = build(of: service) else { return false }
     if path == build.options.dockerfile || path == build.ignoreFile?.path { return true }
     guard !project.files.contains(path), !path.contains(".env") else { return false }
+    // No mount renews what a step has made of a file, such as the packages of a manifest.
+    let isReadByStep = build.image?.lastRun(of: [path.lastPathPart ?? path]) != nil && path.hasSuffix(".txt")
     return (build.image?.files ?? [:]).contains { target, file in
-      file.source == path && byName[service]?.mount(holding: target) == nil
+      file.source == path && (isReadByStep || byName[service]?.mount(holding: target) == nil)
     }
   }
 }

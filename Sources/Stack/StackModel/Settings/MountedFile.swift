@@ -97,8 +97,17 @@ package struct InputFiles {
       let isAtTop = mount.hasPrefix("/data") && target.folderPrefix == mount + "/"
       return MountedFile(
         path: path, target: target, bytes: bytes,
-        isSurelyRead: mount == target || isOfSettings || isAtTop)
+        isSurelyRead: (mount == target || isOfSettings || isAtTop) && !service.readsNoFile)
     }
+  }
+}
+
+extension ComposeService {
+  /// Whether its server reads only the file that its command names, and that names none.
+  fileprivate var readsNoFile: Bool {
+    guard officialProduct?.traits.contains("reads-named-file") == true, imageReference?.isOfficial == true, build == nil
+    else { return false }
+    return !commandWords.contains { word in word.contains(where: "/$".contains) || word.contains(".conf") }
   }
 }
 
