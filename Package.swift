@@ -177,7 +177,7 @@ let package = Package(
       "Causes/Remedies",
       [
         "Basics", "Builds", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch",
-        "Diagnosis", "Docker", "Findings", "Health", "StackModel",
+        "Diagnosis", "Docker", "FileMismatches", "Findings", "Health", "StackModel",
       ]),
     module(
       "Causes/CauseSources",
@@ -234,7 +234,7 @@ let package = Package(
         "Essentials", "EvidenceFiles", "Failures", "FileMismatches", "Findings", "Health", "Intake",
         "Interpretation", "Live", "LogImport", "LogStream", "Platform", "Redaction", "Remedies",
         "Rendering", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateAdmin",
-        "WeaviateTriage", "YAML",
+        "WeaviateTriage", "BuiltInPatterns", "JSON", "YAML",
       ]),
     module(
       "Engine/Monitoring",

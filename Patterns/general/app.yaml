@@ -202,6 +202,7 @@ rules:
         - 'connection pool ready, 5 connections open'
 
   - id: app/not-permitted
+    states: denied
     shows: denied-path
     title: 'A program has no permission to open or create a file'
     severity: error
@@ -345,6 +346,21 @@ rules:
         - 'ERROR the request failed with status code 502'
       no-match:
         - 'ERROR the request failed with status code 500'
+
+  - id: app/no-temporary-folder
+    title: 'A program finds no folder for its temporary files'
+    severity: error
+    match:
+      - match: 'No usable temporary directory found'
+        class: path-not-permitted
+      - 'could not find a temporary directory'
+    source: 'tempfile of CPython, tmpdir of Ruby'
+    examples:
+      match:
+        - "FileNotFoundError: [Errno 2] No usable temporary directory found in ['/tmp', '/var/tmp']"
+        - 'could not find a temporary directory (ArgumentError)'
+      no-match:
+        - 'using the temporary directory /tmp'
 
   - id: app/read-only
     title: 'A program tries to write to a read-only file system'

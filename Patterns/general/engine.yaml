@@ -22,7 +22,6 @@ rules:
       - 'service "{}" depends on undefined service "{b}": invalid compose project'
       - 'service "{}" refers to undefined {} {b}: invalid compose project'
       - 'no configuration file provided: not found'
-      - 'the attribute `version` is obsolete, it will be ignored'
       - 'OCI runtime create failed: {cause}'
       - 'failed to create shim task: {cause}'
       - 'Error grabbing logs: {}'

@@ -11,7 +11,6 @@ rules:
       - 'ImportError: cannot import name ''{name}'' from ''{module}'' ({path})'
       - 'ImportError: libGL.so.1: cannot open shared object file: No such file or directory'
       - 'Error loading psycopg2 or psycopg module'
-      - 'Cannot find module ''{name}'''
       - 'Cannot find package ''{name}'' imported from {path}'
       - 'Error: Could not find or load main class {name}'
       - 'no {name} in java.library.path: {}'
@@ -60,8 +59,13 @@ rules:
       - 'Executable doesn''t exist at {path}'
       - 'Could not find Chrom'
       - 'Unable to locate package {name}'
-      - 'No module named {name}'
       - 'no such module: {name}'
+  - class: module-missing
+    states: module
+    match: 'Cannot find module ''{name}'''
+  - class: module-missing
+    states: python-module
+    match: 'No module named {name:word}'
   - role: hint
     class: module-missing
     match:

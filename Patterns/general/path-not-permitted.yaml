@@ -40,7 +40,6 @@ rules:
       - 'bad ownership or modes for'
       - 'PermissionDenied, message'
       - 'must be accessible by owner only'
-      - 'No usable temporary directory found'
       - 'cannot rename {path}: Device or resource busy'
       - 'dub path {path} writable] FAILED'
   - role: hint

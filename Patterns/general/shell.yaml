@@ -218,6 +218,7 @@ rules:
         - 'entrypoint: configuration written'
 
   - id: shell/not-executable
+    states: not-executable
     title: 'A script or program is not executable'
     severity: error
     match:

@@ -6,6 +6,7 @@
 # advice: the next step, where the message alone decides it.
 # needs-network: a failed download in the same output explains it. stale: the lock file is there, and out of date.
 # ecosystem: the row of ecosystems.yaml for a failed import; {member} is what an installed package lacks.
+# rules: the file whose rules with `states: KIND` have further wordings, so that those stand only once.
 # wrong, right: for `setting`, the text in the service's settings and its replacement.
 
 # Compose and the engine
@@ -235,7 +236,8 @@
     - '^make: {name:word}: No such file'
     - '{name:host} is not installed or it''s not in your PATH'
 - kind: not-executable
-  match: ['exec: "{name}": permission denied', '^exec {name:path}: permission denied', 'sh: {:int}: {name:path}: Permission denied', 'sh: {name:path}: Permission denied', 'exec: {name:path}: Permission denied']
+  rules: general/shell
+  match: ['exec: "{name}": permission denied', 'sh: {name:path}: Permission denied']
 - {kind: exec-format, match: ['exec {name:path}: exec format error']}
 
 # pip, npm, Go, Maven and Bundler
@@ -278,7 +280,7 @@
   match:
     - "AttributeError: module '{name}' has no attribute '{member}'"
     - "AttributeError: '{name}' object has no attribute '{member}'"
-- {kind: module, ecosystem: Node, match: ["Cannot find module '{name}'", "Cannot find package '{name}'"]}
+- {kind: module, ecosystem: Node, rules: general/module-missing, match: ["Cannot find package '{name}'"]}
 - {kind: module, match: ['Class "{name}" not found', "Class '{name}' not found"]}
 # The gem of `sinatra/reloader` is not `sinatra`, so a path decides nothing.
 - {ecosystem: Ruby, match: ['cannot load such file -- {name:host} (LoadError)']}
@@ -295,19 +297,18 @@
 - {ecosystem: Go, match: ['no required module provides package {name:path}; to add it']}
 - kind: python-module
   ecosystem: Python
-  match: ["No module named '{name}'", 'No module named {name:host}', 'Could not import module "{name}"']
+  rules: general/module-missing
+  match: ['Could not import module "{name}"']
 - match: ['cannot find package "', 'no required module provides package', 'ERROR 404: Not Found', '^curl: ({:int}) ']
 - kind: denied
+  rules: general/app
   match:
-    - "EACCES: permission denied, {:word} '{name}'"
     - "Permission denied: '{name}'"
     - "can't open file '{name}': [Errno 13]"
     - "create directory '{name}': Permission denied"
     - 'create directory ‘{name}’: Permission denied'
     - "cannot touch '{name}': Permission denied"
     - 'create {name:path}: Permission denied'
-    - 'mkdir {name:path}: permission denied'
-    - 'open {name:path}: permission denied'
     - 'mkdir() "{name}" failed (13'
     - 'Permission denied @ {:word} - {name:path}'
     - '{name:path} (Permission denied)'
@@ -329,6 +330,18 @@
     - '{name:path}: No such file or directory'
 - kind: argument
   match: ["invalid choice: '{name}'", "No such command '{name}'", 'unknown command "{name}"', "Unknown command: '{name}'", 'unrecognized arguments: {name:word}', 'unexpected extra argument{}({name:host}']
+
+# Tables that no migration has created
+- kind: table
+  match:
+    - ': relation "{name}" does not exist'
+    - ':  relation "{name}" does not exist'
+    - ') relation "{name}" does not exist'
+    - 'no such table: {name:host}'
+    - "Table '{}.{name}' doesn't exist"
+    - 'The table `{name}` does not exist'
+    - 'unapplied migration(s)'
+    - 'Migrations are pending'
 
 # Settings with one right spelling
 - kind: setting

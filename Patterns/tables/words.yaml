@@ -76,6 +76,25 @@
 - name: project/template-words
   words: [example, sample, template, dist, default, defaults, tpl, tmpl]
 
+# A new env file: how the values of a template begin that stand for a missing one, the words of a variable that say
+# nothing about its server, and those of a key that only the application itself needs to know.
+- name: setup/placeholders
+  words: ["<", your_, your-, "your ", changeme, change_me, change-me, changethis, change_this, replace_, replace-, xxx, "..."]
+- name: setup/neutral-words
+  words: [APP, SERVER, DJANGO, FLASK, SQLALCHEMY, CELERY, TYPEORM]
+- name: setup/own-secret-words
+  words: [SECRET, KEY, BASE, DJANGO, FLASK, JWT, SESSION, COOKIE, CSRF, ACCESS, REFRESH, TOKEN, NEXTAUTH]
+# What stands before the name where source code reads a variable.
+- name: setup/variable-readers
+  words: ["environ[", "environ.get(", "env(", "env.str(", "env.int(", "env.bool(", "env.list(", "env.db(", "config(",
+    "process.env.", "process.env[", "ENV[", "ENV.fetch(", "LookupEnv("]
+# The names of a project's own commands that create its tables, the best first, and the words of those that delete some.
+- name: setup/migration-names
+  words: [migrate-deploy, db-migrate-deploy, db-deploy, migrate-up, migrate-latest, migration-run, migrations-run,
+    migration-up, db-migrate, migrate, init-db, initdb, db-init, create-db, createdb, create-tables, db-setup, setup-db]
+- name: setup/deleting-words
+  words: [drop, delete, destroy, truncate, reset, fresh, refresh, force, rollback, undo, down, flush, rm, loss]
+
 # FailedBuild: the lines with which the earlier builder gives up, and those of tools that only sum up an error.
 - name: build/endings
   words: ["returned a non-zero code", "COPY failed: ", "ADD failed: ", "manifest for ", "pull access denied",

@@ -1,3 +1,4 @@
+import Builds
 import StackModel
 import FileMismatches
 import Basics
@@ -94,6 +95,11 @@ struct RefusedFiles: CauseSource {
       edit: RefusalEdits(project, readFile: stack.evidence.readFile).correction(of: warning))
   }
 
+  /// Whether the project has a file of nearly that name, which may hold the user's values.
+  private func isMisspelt(_ path: String) -> Bool {
+    stack.model.files.listing.files.contains { file in Spelling.isTypingError(path, for: file) }
+  }
+
   private func otherMistake(_ project: ComposeProject) -> Mistake? {
     let refusal = stack.workspace?.refusal
     for use in project.variables {
@@ -103,7 +109,9 @@ struct RefusedFiles: CauseSource {
       return Mistake(
         origin: (use.origin.file, use.origin.line), marked: "${" + use.name,
         message: "\(use.name) is required and has no value" + (reason.isEmpty ? "" : ": \(reason)"),
-        correction: "Set \(use.name) in \(project.environmentFiles.first ?? ".env") or in the shell"
+        correction:
+          "Set \(use.name) in \(project.environmentFiles.first ?? ".env") or in the shell",
+        edit: MissingEnvironment(stack: stack).correction
       )
     }
     let files = project.services.filter(\.isActive).flatMap(\.environmentFiles)
@@ -114,7 +122,8 @@ struct RefusedFiles: CauseSource {
       return Mistake(
         origin: (file.origin.file, file.origin.line), marked: file.path,
         message: "this file does not exist",
-        correction: "Create \(file.path), or correct its name under env_file")
+        correction: "Create \(file.path), or correct its name under env_file",
+        edit: isMisspelt(file.path) ? nil : MissingEnvironment(stack: stack).correction)
     }
     let refusing = stack.findings.all.filter { finding in Self.refusing.contains(finding.id) }
     let named = refusing.first { finding in

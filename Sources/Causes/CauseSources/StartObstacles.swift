@@ -72,6 +72,9 @@ struct StartObstacles: CauseSource {
         + (similar.map { "; \($0) is here." } ?? ".")
     }
     candidate.advise(stack.advice.startProject)
+    if let correction = MissingEnvironment(stack: stack).correctionBeforeStart {
+      candidate.repair = .corrected(correction, service: nil)
+    }
     return candidate
   }
 
@@ -114,7 +117,9 @@ struct StartObstacles: CauseSource {
     }
     guard service.build == nil, service.node["pull_policy"]?.text == "never",
       let image = service.image,
-      !project.services.contains(where: { other in other.build != nil && other.image?.value == image.value })
+      !project.services.contains(where: { other in
+        other.build != nil && other.image?.value == image.value
+      })
     else { return nil }
     var candidate = Candidate(.imageMissing, "\(name) has no image", service: name)
     candidate.mark(

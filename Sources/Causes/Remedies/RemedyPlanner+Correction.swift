@@ -8,7 +8,8 @@ extension RemedyPlanner {
   /// The remedy of a correction: its edit, and then the build or the start that it needs.
   func remedy(_ correction: FileCorrection, of service: String?, for cause: FoundCause) -> Remedy {
     let files = correction.files
-    var step = Remedy.Step(correction.action, command: correction.command.flatMap(Self.line))
+    var step = Remedy.Step(
+      correction.action, command: correction.command.flatMap(ShellWord.line(_:in:)))
     var remedy = Remedy(cause: cause.id, title: correction.action)
     if !files.isEmpty {
       step.kind = .edit
@@ -27,14 +28,9 @@ extension RemedyPlanner {
     }
     // A build or a start that now succeeds has proven the edit, whatever the program does next.
     remedy.effect.isProvenByFiles = correction.isOfFailedBuild || service == nil
+    remedy.effect.setsFirstLogin = correction.setsFirstLogin
     decide(&remedy, files, for: cause)
     return remedy
-  }
-
-  private static func line(of words: [String], in folder: String) -> String? {
-    guard let command = ShellWord.line(words) else { return nil }
-    guard !folder.isEmpty else { return command }
-    return ShellWord.quoted(folder).map { quoted in "(cd \(quoted) && \(command))" }
   }
 
   /// The first of some services that gets one of the edited files through its image.

@@ -23,7 +23,7 @@ package struct RemedyPlanner {
     [
       UnpassedVariableEditor.self,
       LineEndEditor.self, HealthCheckEditor.self, BalancerCheckEditor.self,
-      PublishedPortEditor.self, HiddenModulesEditor.self,
+      PublishedPortEditor.self, HiddenModulesEditor.self, TemporaryFolderEditor.self,
       MountSourceEditor.self, MountTargetEditor.self, LimitEditor.self, NamedLimitEditor.self,
       AllowedHostEditor.self, ForwardedHeaderEditor.self, SpellingEditor.self, PlaceEditor.self,
       DirectiveEditor.self, SemicolonEditor.self,

@@ -48,7 +48,7 @@ extension StateFolder {
     let known =
       (MemoryStore(environment)?.items ?? []) + HistoryStore.items(in: root + "/history")
       + EventHistory.formerItems(in: root + "/events") + repairs
-      + damage(in: root + "/good/damage")
+      + damage(in: root + "/good/damage") + FailedBuildStore.items(in: root + "/builds")
     let listed = Set(known.flatMap(\.paths))
     let rest = paths(in: root).flatMap { isFolder($0) ? paths(in: $0) : [$0] }
       .filter { !listed.contains($0) && !$0.hasSuffix(".lock") }

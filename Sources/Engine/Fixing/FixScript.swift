@@ -124,6 +124,10 @@ package struct FixScript {
       return "Not run: a script creates no file. In the project's folder, logtriage fix --apply "
         + "creates \(file.path)."
     }
+    if diagnosis.assessment.remedies[index].effect.setsFirstLogin {
+      return
+        "Not run: a script holds no new password. In the project's folder, run logtriage fix --apply."
+    }
     guard edit.isExact else {
       return "Not run: the edit needs a secret that no file has in that form. In the project's "
         + "folder, logtriage fix --no-redact prints it."

@@ -16,7 +16,9 @@ package struct DockerProgram: Sendable {
 
   private static let denial = "you have no permission to use the engine's socket"
 
-  private static let unreachable = ["Is the docker daemon running", "if the daemon is running", "Cannot connect to Podman"]
+  private static let unreachable = [
+    "Is the docker daemon running", "if the daemon is running", "Cannot connect to Podman",
+  ]
   private static let startAdvice =
     "(Start the engine: sudo systemctl start docker on Linux, or else Docker Desktop or its like.)"
 

@@ -155,6 +155,8 @@ package struct Workspace: Codable, Equatable, Sendable {
   /// For a project with builds: the names of its files, and those that are collected for the builds.
   package var listing: ProjectListing?
   package var buildFiles: [String]?
+  /// Nil where nothing is missing that a first start needs.
+  package var setup: SetupFacts?
   /// Whether the project was found for a piped or saved log, without asking the engine.
   package var isOfSavedLog: Bool?
 

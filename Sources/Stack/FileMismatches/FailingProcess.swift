@@ -116,10 +116,12 @@ package struct FailingProcess {
       return programs.missingProgram(error.name, isSurelyProgram: kind == .program)
         ?? paths.missing(error.name) ?? programs.unknownProvider(of: error)
     case .module:
-      return programs.missingModule(error.name) ?? programs.commandGivenToNode(error.name) ?? paths.missingModule(error.name)
+      return programs.missingModule(error.name) ?? programs.commandGivenToNode(error.name)
+        ?? paths.missingModule(error.name)
     case .lockFile: return LockFileMismatches(process: self, image: image).mismatch(for: error)
     case .pythonModule: return paths.missingPythonModule(error.name)
-    case .library: return programs.missingSystemPackage(error.name) ?? programs.unknownProvider(of: error)
+    case .library:
+      return programs.missingSystemPackage(error.name) ?? programs.unknownProvider(of: error)
     case .lineEnds: return scripts.startScriptWithWindowsLineEnds
     case .notExecutable:
       return scripts.notExecutable(error.name) ?? users.homeOfRoot(holding: error.name)
@@ -136,7 +138,8 @@ package struct FailingProcess {
       return step.flatMap { step in
         StepMismatches(step: step, image: image).mismatch(for: error, among: errors)
       }
-    case .refusal, .group, .external, .target, .mountTarget, .buildFile, .argument, .setting, .network, .member, .attribute, .uninstalled:
+    case .refusal, .group, .external, .target, .mountTarget, .buildFile, .argument, .setting,
+      .table, .network, .member, .attribute, .uninstalled:
       return nil
     }
   }

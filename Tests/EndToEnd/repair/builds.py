@@ -114,7 +114,27 @@ def long_pipe() -> None:
             assert ("Dockerfile" in report and "api:" in report) == fits, report
 
 
+def remembered_build() -> None:
+    """A build that failed in a pipe is known, and repaired, without its output."""
+    with made("remembered-build", "COPY src /app\nRUN source /etc/profile") as project:
+        project.run("docker compose up --build 2>&1 | $LT", status=1)
+        expect(project.run("$LT", status=1), "source: not found")
+        expect(project.run(AGREE), REPAIRED)
+
+
+def missing_env_file() -> None:
+    """The file is private, and its new secret is in no output."""
+    with made("missing-env-file", "COPY src /app", COMPOSE + "    env_file: .env\n") as project:
+        (project.folder / ".env.example").write_text("SECRET_KEY=\n")
+        dialogue = project.run(AGREE)
+        created = project.folder / ".env"
+        secret = created.read_text().strip().removeprefix("SECRET_KEY=")
+        expect(dialogue, "Create .env from .env.example", REPAIRED)
+        assert secret.isalnum() and secret not in dialogue and created.stat().st_mode & 0o077 == 0
+
+
 if __name__ == "__main__":
     require_images()
     CASES = [wrong_path, missing_source, failed_run, second_failure, unfinished_draft, refused_file, long_pipe]
+    CASES += [remembered_build, missing_env_file]
     sys.exit(run_cases({case.__name__: case for case in CASES}, sys.argv[2:], at_once=2))

@@ -36,13 +36,12 @@ package struct FailedImport {
     }
   }
 
-  
-
   /// The last ones in a log.
   package static func all(in log: ArraySlice<UInt8>) -> [FailedImport] {
     guard StatedError.hasFailedImport(String(decoding: log, as: UTF8.self)) else { return [] }
     let lines = log.split(separator: 0x0A).map { String(decoding: $0.prefix(2000), as: UTF8.self) }
-    return lines.filter(StatedError.hasFailedImport).suffix(64).compactMap(FailedImport.init).suffix(32).distinct(by: \.module)
+    return lines.filter(StatedError.hasFailedImport).suffix(64).compactMap(FailedImport.init)
+      .suffix(32).distinct(by: \.module)
   }
 
   /// The folder above the own module of this name to which a file belongs, if it does.
@@ -54,7 +53,10 @@ package struct FailedImport {
     return parts.lastIndex(of: module[...]).map { parts[..<$0].joined(separator: "/") }
   }
 
+  /// Whether a package has the module.
+  package func isOf(package: String) -> Bool { ecosystem.isProvided(module ?? "", by: package) }
+
   func entry(in manifest: Manifest) -> Manifest.Entry? {
-    manifest.entries.first { ecosystem.isProvided(module ?? "", by: $0.name) }
+    manifest.entries.first { entry in isOf(package: entry.name) }
   }
 }

@@ -1,3 +1,5 @@
+import Builds
+import FileMismatches
 import Basics
 import ComposeFile
 import Diagnosis
@@ -32,8 +34,47 @@ struct MissingDependencies: CauseSource {
       candidate.cause.objects = failed.module.map { [$0] } ?? line.objects
       candidate.quote(line.evidence)
       candidate.advise(advice.remedy)
+      if case .notListed(let path) = fault, mount == nil,
+        let edit = adding(failed, to: path, at: line)
+      {
+        candidate.repair = .corrected(edit, service: line.service)
+      }
       return candidate
     }
+  }
+
+  /// A package of that name would be a stranger's.
+  private func mayBeOwn(_ module: String, of service: String) -> Bool {
+    let files = stack.model.files.listing.files
+    // A program may import its own files from the top of its source folder.
+    return ["src", "app", "lib"].contains(module)
+      || FailingProcess(containerOf: service, in: stack.model).starts(module: module)
+      || files.contains { file in
+        file.hasSuffix(".py") && file.dropLast(3).split(separator: "/").contains(module[...])
+      }
+  }
+
+  /// The line for a plain list of packages, if the project's own code has the import.
+  private func adding(_ failed: FailedImport, to path: String, at line: DecisiveLine)
+    -> FileCorrection?
+  {
+    guard let module = failed.module, path.hasSuffix(".txt"),
+      let bytes = stack.evidence.readFile(path), bytes.isUTF8Text,
+      let code = stack.code(of: line), code.file != nil,
+      code.text?.split(whereSeparator: " .,".contains).dropFirst().first == module[...]
+    else { return nil }
+    let package = failed.ecosystem.packageName(of: module)
+    let text = String(decoding: bytes, as: UTF8.self)
+    guard !text.contains("--hash="), !text.contains("# via") else {
+      return FileCorrection(
+        "Add \(package) to the file from which \(path) is compiled, and compile it again")
+    }
+    let end = bytes.contains(0x0D) ? "\r\n" : "\n"
+    var correction = FileCorrection("Add \(package) to \(path)")
+    correction.files = [path: bytes + "\(bytes.last == 0x0A ? "" : end)\(package)\(end)".utf8]
+    correction.caution =
+      "The name comes from the import. Check that \(package) is the package that is meant."
+    return correction
   }
 
   /// The mount from which the program takes its packages, in place of those of the image.
@@ -56,26 +97,21 @@ struct MissingDependencies: CauseSource {
     _ mount: DependencyAdvice.Mount?
   ) -> DependencyAdvice.Fault? {
     let (known, ecosystem) = (stack.workspace?.services[line.service], failed.ecosystem)
+    if failed.member != nil {
+      return MovedDependency(failed: failed, line: line, manifest: manifest, stack: stack).fault
+    }
     let entry = manifest.flatMap(failed.entry)
     guard let manifest, entry != nil || failed.isWanted,
       let service = stack.project?[service: line.service]
     else {
-      if let member = failed.member {
-        // Only the path of a module tells a package from one of the project's own modules.
-        let isInstalled = ecosystem[.source].isEmpty || line.evidence.text.contains("-packages/")
-        return isInstalled ? .otherVersion(lacking: member, place: nil, range: "") : nil
-      }
       if let own = known?.modules?.lazy.compactMap(failed.folder).first {
         return .ownModule(folder: own, searchPath: ecosystem[.searchPath].joined())
       }
-      // A program may import its own files from the top of its source folder.
-      return ["src", "app", "lib"].contains(failed.module)
+      return mayBeOwn(failed.module ?? "", of: line.service)
         ? nil : manifest.map { .notListed(in: $0.path) }
     }
     let place = manifest.path + (entry.map { ":\($0.line)" } ?? "")
-    if let member = failed.member {
-      return .otherVersion(lacking: member, place: place, range: entry?.version ?? "")
-    }
+
     // A start command may install the packages itself.
     guard !ecosystem[.installers].isEmpty, !service.commandWords.joined().contains("install") else {
       return nil

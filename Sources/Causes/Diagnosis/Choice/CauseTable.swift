@@ -33,6 +33,8 @@ package enum CauseGround: String, CaseIterable, Sendable {
   case upgrade
   /// The manifest, the build or a mount shows why an import fails.
   case dependency
+  /// The project has the template or the command for what a first start lacks.
+  case setup
   /// A rule or a cause file has enough evidence.
   case causeFile = "cause-file"
   /// An init script of a database failed.
@@ -170,6 +172,13 @@ enum CauseTable {
             && lower.cause.supporting.contains("node/module-missing")
           || lower.cause.failureClass?.mayLieInSource == false
       })
+    // A script or a job that has failed is why the step was not taken.
+    case .setup:
+      CauseRow(
+        yields: { _, lower in
+          [.initScript, .failedJob].contains(lower.ground) || lower.cause.group == .weaviate
+        },
+        inherit: { own, replaced in own.keepIdentity(of: replaced) })
     // The rule of a product knows its way from one version to another.
     case .imageVersion:
       CauseRow(
@@ -234,7 +243,7 @@ extension Candidate {
       cause.failureClass == .settingInvalid && complaints.contains { $0.kind == .log }
     return switch ground {
     case .mismatch: link != .brokenConnection
-    case .dependency, .initScript: true
+    case .dependency, .initScript, .setup: true
     case .causeFile: !isRejected
     case .lastResort: !isRejected && hasProductFix
     default: false

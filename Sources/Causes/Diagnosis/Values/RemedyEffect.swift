@@ -64,6 +64,8 @@ package struct RemedyEffect: Equatable, Sendable {
   package var restoredLines: Int = 0
   /// Whether the files alone prove the edit right, so that it stays even if the fault goes on.
   package var isProvenByFiles: Bool = false
+  /// Whether a server may store the new values at its first start, so that no rollback may lose them.
+  package var setsFirstLogin: Bool = false
   /// False for a change that is only suspected, since the failure began after it.
   package var isNamedByError: Bool = true
   /// Whether it changes a setting under which the failing work has succeeded, and leaves the fault.

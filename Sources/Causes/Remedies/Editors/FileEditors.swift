@@ -1,3 +1,4 @@
+import FileMismatches
 import Basics
 import ComposeFile
 import Diagnosis
@@ -22,16 +23,29 @@ enum LineEndEditor: Editor {
         $0.id == "compose/entrypoint-crlf" && $0.subject?.name == service.name
       }.flatMap { $0.values["file"] ?? [] }
       for path in mounted + built {
-        guard let bytes = fault.text.bytes(path), !bytes.contains(0), bytes.count <= 256 << 10,
-          bytes.starts(with: "#!".utf8) || path.hasSuffix(".sh"), bytes.contains([0x0d, 0x0a])
+        guard let bytes = fault.text.bytes(path),
+          let correction = FileMismatch(lineEndsOf: bytes, at: path)?.correction
         else { continue }
         return Proposal(
           kind: .keepsTarget,
           action: "Give \(fault.text.projectPath(path)) Unix line ends",
-          note: "lines end in CR LF", files: [path: bytes.replacing([0x0d, 0x0a], with: [0x0a])])
+          note: "lines end in CR LF", files: correction.files)
       }
     }
     return nil
+  }
+}
+
+/// Gives a read-only container a folder for temporary files; it stays read-only.
+enum TemporaryFolderEditor: Editor {
+  static func proposal(for fault: RepairCase) -> Proposal? {
+    guard fault.cause.id == "docker/no-temporary-folder", let service = fault.services.first,
+      service.node["tmpfs"] == nil, service.mount(holding: "/tmp") == nil
+    else { return nil }
+    return Proposal(
+      kind: .unlisted, action: "Mount a tmpfs at /tmp of \(service.name)",
+      note: "read_only covers /tmp too",
+      changes: [SettingChange(service: service.name, path: "tmpfs", value: "/tmp")])
   }
 }
 

@@ -45,7 +45,8 @@ enum HealthCheckEditor: Editor {
       let url = url(in: words)
     else { return nil }
     let container = fault.evidence.containers(of: service.name).first
-    let start = service.commandWords + [fault.evidence.model.build(of: service.name)?.image?.base.text ?? ""]
+    let start =
+      service.commandWords + [fault.evidence.model.build(of: service.name)?.image?.base.text ?? ""]
     let texts =
       [service.image?.value ?? ""] + start + (container.map { $0.entrypoint + $0.command } ?? [])
     let hints = Set(texts.flatMap { $0.split { !$0.isLetter } })

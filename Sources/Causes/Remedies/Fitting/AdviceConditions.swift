@@ -24,6 +24,8 @@ struct AdviceConditions {
   private let hasPlace: Bool
   /// Whether the error is the engine's, for which localhost is the host.
   private let isOfEngine: Bool
+  /// Whether the health check is answered with 404.
+  private let isCheckNotFound: Bool
   private let model: Stack
   private let projectFiles: [String]
 
@@ -42,6 +44,8 @@ struct AdviceConditions {
     hasPlace = text.base.decisive[service.service]?.places.isEmpty == false
     isDown = text.base.health.services[service.service]?.isDown == true
     isOfEngine = text.findings([StartFailure.other.id]).contains { $0.service == service.service }
+    isCheckNotFound = text.findings(["container/healthcheck-http-error"]).flatMap(\.samples)
+      .contains { line in line.text.contains("404") }
     (model, projectFiles) = (evidence?.model ?? Stack(nil), evidence?.projectFiles ?? [])
   }
 
@@ -65,6 +69,8 @@ struct AdviceConditions {
       case .settingInvalid where isGeneral && service.written != nil && !hasPlace: .undecided(nil)
       case .wrongPlatform where isGeneral && !namesProcessor: .undecided(nil)
       case .fileMissing: ofMissingFile
+      case .settingInvalid where cause.supporting.contains("container/healthcheck-http-error"):
+        ofRefusedCheck
       // The Dockerfile has not shown whether the command or the image is wrong, so any advice would guess.
       case .startCommandBroken where cause.id == "app/command-wrong" && service.isBuilt:
         check("{run:ls} -la", "this command shows where the files are in the image")
@@ -183,6 +189,15 @@ struct AdviceConditions {
       device == nil ? "ls /dev" : "ls -l {found.word}", of: device,
       "this command shows whether the host has the device. If not, it lacks the driver. If so, \(name) requests "
         + "no device, another one, or too few of its capabilities")
+  }
+
+  /// A check that gets an answer has the right program and port.
+  private var ofRefusedCheck: Outcome? {
+    guard isCheckNotFound, let test = service.written?.node[path: ["healthcheck", "test"]] else {
+      return nil
+    }
+    return .replaced(
+      "Let the health check at \(test.origin) ask for a path that \(name) has, or add that route")
   }
 
   private var ofMissingFile: Outcome? {

@@ -1,3 +1,4 @@
+import Basics
 package import Diagnosis
 package import StackModel
 
@@ -13,7 +14,7 @@ package struct DependencyAdvice {
     /// The image is newer than the manifest, so the same build would lack the package again.
     case lostInBuild(place: String)
     case oldMount(place: String)
-    case otherVersion(lacking: String, place: String?, range: String)
+    case otherVersion(OtherVersion)
 
     package var causeID: String {
       switch self {
@@ -21,6 +22,33 @@ package struct DependencyAdvice {
       case .oldMount: "docker/mount-hides-files"
       default: "app/module-missing"
       }
+    }
+  }
+
+  /// An installed package that lacks a name which the code uses.
+  package struct OtherVersion: Equatable {
+    package var lacking: String
+    package var installed: String?
+    /// The line of the manifest that lists it, and the range there.
+    package var place: String?
+    package var range: String = ""
+    /// The manifest that leaves its version open, the day after its last commit, and the command for that day.
+    package var openManifest: String?
+    package var date: String?
+    package var command: [String] = []
+
+    package init(lacking: String) { self.lacking = lacking }
+
+    fileprivate func step(for module: String) -> Remedy.Step {
+      let written = place.map { place in " (\(place) has \(range.isEmpty ? "no version" : range))" }
+      let note = written ?? openManifest.map { manifest in " (\(manifest) does not list it)" } ?? ""
+      guard let openManifest, let date else {
+        return Remedy.Step(
+          "Pin a version of \(module) that has it\(note), or update the code that uses it")
+      }
+      return Remedy.Step(
+        "Pin \(module)\(note) and all other packages as they were before \(date), at the last commit of \(openManifest)",
+        command: ShellWord.line(command, in: openManifest.folderPrefix))
     }
   }
 
@@ -35,6 +63,7 @@ package struct DependencyAdvice {
     in stack: Deployment
   ) {
     var task: String?
+    var steps: [Remedy.Step] = []
     switch fault {
     case .ownModule(let folder, let searchPath):
       title = "The program does not find the project's own module \(module)"
@@ -57,12 +86,13 @@ package struct DependencyAdvice {
         "Make the Dockerfile install that file for the last stage, and for the user and the interpreter that run the program"
     case .oldMount(let place):
       title = "The mount at \(mount?.target ?? "") lacks \(module), which \(place) asks for"
-    case .otherVersion(let member, let place, let range):
-      title = "The installed version of \(module) has no \(member)"
-      let pinned = place.map { " (\($0) has \(range.isEmpty ? "no version" : range))" } ?? ""
-      task = "Pin a version of \(module) that has it\(pinned), or update the code that imports it"
+    case .otherVersion(let other):
+      let package =
+        other.installed.map { version in "\(module) \(version)" } ?? "version of \(module)"
+      title = "The installed \(package) has no \(other.lacking)"
+      steps = [other.step(for: module)]
     }
-    var steps = task.map { [Remedy.Step($0)] } ?? []
+    if let task { steps = [Remedy.Step(task)] }
     var danger: String?
     if let source = mount?.source {
       steps.append(Remedy.Step("Install the packages into \(source), which no build renews"))

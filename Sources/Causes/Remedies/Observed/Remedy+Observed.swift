@@ -16,3 +16,12 @@ extension Deployment {
     Remedy.Step(task ?? "Restart \(service)", operations: [operation(.restart, on: service)])
   }
 }
+
+extension ShellWord {
+  /// A command for a folder of the project; nil if a word is unsafe.
+  static func line(_ words: [String], in folder: String) -> String? {
+    guard let command = line(words) else { return nil }
+    guard !folder.isEmpty else { return command }
+    return quoted(folder).map { quoted in "(cd \(quoted) && \(command))" }
+  }
+}

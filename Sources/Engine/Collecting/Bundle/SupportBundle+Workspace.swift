@@ -59,6 +59,14 @@ extension SupportBundle {
       )
       workspace = survey.workspace(workspace)
       buildFiles = workspace.addBuilds(of: local.project, in: local.folder)
+      let setup = SetupSurvey(
+        project: local.project, folder: local.folder, environment: source.environment,
+        logs: survey.logTails, engine: survey)
+      if workspace.site?.hasFiles != false { buildFiles += setup.members(addingTo: &workspace) }
+      let failedBuilds = FailedBuildStore(of: local.folder.path, source.environment)
+      if let output = failedBuilds?.member(for: local.project, workspace) {
+        buildFiles.append(output)
+      }
       memory = StackMemory(survey, workspace, rules: knowledge?.value.index)
       workspace.difference = memory?.difference
     }

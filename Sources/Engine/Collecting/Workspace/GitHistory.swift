@@ -21,7 +21,8 @@ final class GitHistory {
   init?(_ folder: ProjectFolder, _ environment: [String: String]) {
     let parts = folder.path.split(separator: "/")
     let above = (0...parts.count).map { "/" + parts.prefix($0).joined(separator: "/") }
-    guard let root = above.last(where: { path in FileSystem.kind(of: path + "/.git") != nil }) else { return nil }
+    guard let root = above.last(where: { path in FileSystem.kind(of: path + "/.git") != nil })
+    else { return nil }
     self.root = root
     self.folder = folder
     self.environment = environment.filter { ["PATH", "HOME", "XDG_CONFIG_HOME"].contains($0.key) }
@@ -69,8 +70,12 @@ final class GitHistory {
 
   /// The time of the clone, from the first line of the reflog: `OLD NEW WHO SECONDS ZONE\tclone: …`.
   private lazy var cloned: Timestamp? = {
-    let first = ProjectFolder(root).text(of: ".git/logs/HEAD")?.prefix { character in !character.isNewline }
-    guard let parts = first?.split(separator: "\t"), parts.last?.hasPrefix("clone:") == true else { return nil }
+    let first = ProjectFolder(root).text(of: ".git/logs/HEAD")?.prefix { character in
+      !character.isNewline
+    }
+    guard let parts = first?.split(separator: "\t"), parts.last?.hasPrefix("clone:") == true else {
+      return nil
+    }
     return parts[0].split(separator: " ").dropLast().last.flatMap(Self.time)
   }()
 
@@ -81,7 +86,8 @@ final class GitHistory {
   /// The time of a file's last commit; nil if the file has been edited since.
   func lastCommit(of name: String) -> Timestamp? {
     guard git("cat-file", "blob", "HEAD:./\(name)") == folder.text(of: name) else { return nil }
-    return git("rev-list", "-1", "--timestamp", "HEAD", "--", name)?.split(separator: " ").first.flatMap(Self.time)
+    return git("rev-list", "-1", "--timestamp", "HEAD", "--", name)?.split(separator: " ").first
+      .flatMap(Self.time)
   }
 
   /// Whether git may store another form of a file, as it does with git-crypt and LFS.

@@ -79,14 +79,16 @@ package struct SavedLogProject {
       return LogFit.Input(file, tail: tail ?? [], namedAfter: owners[file.path])
     }
     if let project, let fit = LogFit(inputs, project, folder, trustsNames: true) {
-      return files(of: project, fit, isWritten: true)
+      return files(
+        of: project, fit,
+        setup: SetupSurvey(inputs, fit, project, folder, environment, pipedTail: pipedTail))
     }
     let fits = standaloneProjects(for: inputs, besides: project).compactMap { standalone in
       LogFit(inputs, standalone, folder, trustsNames: false).map { fit in
         (project: standalone, fit: fit)
       }
     }
-    if fits.count == 1 { return files(of: fits[0].project, fits[0].fit, isWritten: false) }
+    if fits.count == 1 { return files(of: fits[0].project, fits[0].fit, setup: nil) }
     // A folder with a Dockerfile somewhere below may as well hold many projects.
     guard choice != nil || folder.exists(".git") || topNames.contains(where: Self.marksProject)
     else { return nil }
@@ -158,14 +160,18 @@ package struct SavedLogProject {
     return existingSources(in: "") > existingSources(in: own) ? "" : own
   }
 
-  private func files(of project: ComposeProject, _ fit: LogFit, isWritten: Bool) -> CollectedStack {
+  /// `setup` is nil for a Dockerfile without a compose file.
+  private func files(of project: ComposeProject, _ fit: LogFit, setup: SetupSurvey?)
+    -> CollectedStack
+  {
     var workspace = Workspace(folder: folder.path)
     workspace.isWhole = false
     workspace.isOfSavedLog = true
     workspace.services = fit.services
     workspace.refusal = fit.refusal
     var members = workspace.addBuilds(of: project, in: folder)
-    if isWritten {
+    if let setup {
+      members += setup.members(addingTo: &workspace)
       members += ProjectMembers.all(of: project, folder: folder.path + "/") { name in
         folder.bytes(of: name, limit: 4 << 20).map(PlainText.utf8)
       }

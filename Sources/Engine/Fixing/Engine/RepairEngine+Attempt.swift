@@ -10,7 +10,8 @@ extension RepairEngine {
   typealias Verdict = (end: RepairResult, fresh: FixDiagnosis?)
 
   /// Records an attempt, carries it out and judges it; it stays open.
-  func attempt(_ remedy: Remedy) throws(FixFailure) -> Verdict {
+  func attempt(_ planned: Remedy) throws(FixFailure) -> Verdict {
+    let remedy = planned.withGeneratedSecrets
     var entry = FixJournal.Entry(
       project: site.name, folder: site.folder, files: try files(of: remedy),
       title: redacted(remedy.title), session: session,

@@ -44,6 +44,10 @@ extension RepairEngine {
 
   private func reason(toKeep attempt: Attempt, keepsProven: Bool) -> String? {
     guard attempt.hasRun else { return nil }
+    if attempt.remedy.effect.setsFirstLogin {
+      return
+        "The env file stays, since a server may have stored its values. logtriage shows what is left."
+    }
     if attempt.record.entry.changesImage == true {
       return "The new image stays. " + FixJournal.imageDanger
     }

@@ -34,7 +34,8 @@ package struct ProjectFile: Sendable {
       resources.compactMap { $0.node["file"]?.text.flatMap { ProjectPath.joined("", folder + $0) } }
     }
     let variables =
-      project.environmentFiles + project.includedEnvironmentFiles + project.services.flatMap(\.environmentFiles).map(\.path)
+      project.environmentFiles + project.includedEnvironmentFiles
+      + project.services.flatMap(\.environmentFiles).map(\.path)
     var files = project.files.map { file($0, .compose) }
     files += variables.map { file(ProjectPath.joined("", $0) ?? $0, .environment) }
     files += sources(project.secrets).map { file($0, .mounted, isSecret: true) }

@@ -7,7 +7,7 @@ import YAML
 struct RuleReader {
   private enum Key: String, CaseIterable {
     case match, `class`, object, meaning, fix, raises, mode, versions, source, examples
-    case role
+    case role, states
     case anyProgram = "any-program"
     case usualFix = "usual-fix"
     case id, title, severity, `in`, `where`, unless, captures, product, services, identifies, ends
@@ -87,6 +87,8 @@ struct RuleReader {
     case .title: rule.title = title(node)
     case .meaning: rule.meaning = sentence(node, "meaning", "what went wrong")
     case .fix: rule.fix = sentence(node, "fix", "what to do")
+    // `StatedError` reads this key of the built-in rules.
+    case .states: break
     case .usualFix: rule.isFixUsual = flag(node, key.rawValue)
     case .raises: rule.raises = text(node, "raises")
     case .mode:

@@ -216,6 +216,7 @@ struct AnalyzeCommand: Command {
     var options = options
     options.fix?.isRunningStack = paths.isEmpty
     if paths.contains("-") { options.fix = nil }
+    if !paths.isEmpty { reading.keepFailedBuild(terminal.environment) }
     let delivery = ReportDelivery(
       options: options, output: output, explained: analysis.explained, paths: paths)
     let answered = ask?.addingProposal(to: reading, terminal) ?? reading

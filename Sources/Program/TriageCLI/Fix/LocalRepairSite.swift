@@ -69,6 +69,8 @@ final class LocalRepairSite: RepairSite {
   func run(_ call: [String]) -> String? {
     let result = project.run(call)
     guard result.status != 0 else { return nil }
+    FailedBuildStore(of: folder, commandContext.environment)?.keep(
+      result.output, redactor: redactor)
     let lines = result.output.split(separator: 0x0a).suffix(Self.keptLines)
     outputOfLastFailure = String(decoding: Array(lines.joined(separator: [0x0a])), as: UTF8.self)
     return result.lastLine

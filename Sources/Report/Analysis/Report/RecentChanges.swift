@@ -38,7 +38,7 @@ struct RecentChanges {
       let root = incident.root
       let failures = [incident.since, stack.lastError(of: root)].compactMap { $0 }
       let suspects = SuspectedChanges(stack: stack).suspects(of: root).map(\.shown)
-      
+
       let changes = suspects.isEmpty ? hints(for: root, before: failures) : suspects
       return changes.prefix(Self.maxShown).map { change in
         var change = change
@@ -96,9 +96,8 @@ struct RecentChanges {
   }
 
   /// Whether a file is newer than the checkout, in which all files have the same time.
-  private func isEdited(_ file: Workspace.File, among files: [Workspace.File]) -> Bool
-  {
-     files.contains { file.saved.seconds(since: $0.saved) > Self.copyTime }
+  private func isEdited(_ file: Workspace.File, among files: [Workspace.File]) -> Bool {
+    files.contains { file.saved.seconds(since: $0.saved) > Self.copyTime }
   }
 
   /// The new image or container, where the events show that the service had another before.

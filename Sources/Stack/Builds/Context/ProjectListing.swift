@@ -39,7 +39,8 @@ package struct ProjectListing: Codable, Equatable, Sendable {
     let wanted = words(of: path)
     let marks = BuiltInPatterns.words("project/template-words")
     return files.first { file in
-      guard file.folderPrefix == path.folderPrefix, case let own = words(of: file), own != wanted else { return false }
+      guard file.folderPrefix == path.folderPrefix, case let own = words(of: file), own != wanted
+      else { return false }
       return own.filter { word in !marks.contains(word) } == wanted
     }
   }

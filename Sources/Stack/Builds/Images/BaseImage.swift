@@ -15,7 +15,8 @@ package struct BaseImage: Sendable {
   private static let otherSystems = BuiltInPatterns.words("images/other-systems")
 
   /// The oldest release of Debian that is supported, which has most of the older packages.
-  package static let supportedRelease: String = BuiltInPatterns.words("images/supported-release").joined()
+  package static let supportedRelease: String = BuiltInPatterns.words("images/supported-release")
+    .joined()
 
   package static func isRetired(release: String) -> Bool { retiredReleases.contains(release) }
 
@@ -48,7 +49,9 @@ package struct BaseImage: Sendable {
   ///
   /// New versions are not published for a retired release, or for an old one of Alpine.
   package func name(forVersion version: String) -> String {
-    let variant = tagParts.dropFirst(runtimeVersion == nil ? 0 : 1).filter { part in part != "latest" }
+    let variant = tagParts.dropFirst(runtimeVersion == nil ? 0 : 1).filter { part in
+      part != "latest"
+    }
     let published = variant.map { part -> String in
       if Self.isRetired(release: part) { return Self.supportedRelease }
       return part.hasPrefix("alpine") ? "alpine" : part

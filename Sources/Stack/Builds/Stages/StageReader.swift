@@ -14,7 +14,8 @@ struct StageReader {
   private static let maxVariables = 256
   private static let maxStages = 64
   private static let platformArguments = [
-    "TARGETPLATFORM", "TARGETOS", "TARGETARCH", "TARGETVARIANT", "BUILDPLATFORM", "BUILDOS", "BUILDARCH", "BUILDVARIANT",
+    "TARGETPLATFORM", "TARGETOS", "TARGETARCH", "TARGETVARIANT", "BUILDPLATFORM", "BUILDOS",
+    "BUILDARCH", "BUILDVARIANT",
   ]
 
   init(_ dockerfile: Dockerfile, arguments: [String: String]) {

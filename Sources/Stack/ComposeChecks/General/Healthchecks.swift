@@ -150,7 +150,8 @@ extension ImageState {
   fileprivate func mayAdd(_ program: String) -> Bool {
     steps.contains { step in
       step.instruction.text.contains(program) || step.copy?.from != nil
-        || step.runs(anyOf: ["apt-get", "apt", "sh", "bash", "make"] + step.words.filter(Self.isScriptName))
+        || step.runs(
+          anyOf: ["apt-get", "apt", "sh", "bash", "make"] + step.words.filter(Self.isScriptName))
     }
   }
 }

@@ -110,10 +110,14 @@ extension StackChecks {
   }
 
   /// The first release of each series of PostgreSQL whose image demands a password.
-  private static let firstWithPasswordRule: [[Int]] = [[9, 4, 26], [9, 5, 21], [9, 6, 17], [10, 12], [11, 7], [12, 2]]
+  private static let firstWithPasswordRule: [[Int]] = [
+    [9, 4, 26], [9, 5, 21], [9, 6, 17], [10, 12], [11, 7], [12, 2],
+  ]
 
   private static func predatesPasswordRule(_ tag: String) -> Bool {
-    let version = tag.prefix { character in character != "-" }.split(separator: ".").compactMap { part in Int(part) }
+    let version = tag.prefix { character in character != "-" }.split(separator: ".").compactMap {
+      part in Int(part)
+    }
     return firstWithPasswordRule.contains { first in
       first.dropLast() == version.dropLast() && version.lexicographicallyPrecedes(first)
     }

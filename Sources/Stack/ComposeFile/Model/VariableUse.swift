@@ -20,4 +20,10 @@ package struct VariableUse: Hashable, Sendable {
   package var origin: SettingOrigin
   /// Whether it is a `$NAME` in the middle of a word, where the `$` is often meant literally.
   var isInsideWord: Bool = false
+
+  /// Whether a value is meant to be there, and is not.
+  package var lacksValue: Bool {
+    if case .required = outcome { return true }
+    return outcome == .unset && !isInsideWord
+  }
 }

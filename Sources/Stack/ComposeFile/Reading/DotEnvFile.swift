@@ -15,7 +15,7 @@ package struct DotEnvFile: Sendable {
     package var origin: SettingOrigin
     /// The bytes of the value with its quotes; nil for a name without `=`.
     package var valueRange: Range<Int>?
-    var variables: [VariableUse] = []
+    package var variables: [VariableUse] = []
   }
 
   /// How values are read.

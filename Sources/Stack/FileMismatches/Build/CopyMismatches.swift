@@ -90,7 +90,9 @@ struct CopyMismatches {
   }
 
   private func absent(_ source: String, at place: Place) -> FileMismatch {
-    var mismatch = FileMismatch(.file, "the build's context, \(context), has no \(source)", at: place).asLikely
+    var mismatch = FileMismatch(
+      .file, "the build's context, \(context), has no \(source)", at: place
+    ).asLikely
     let path = build.projectPath(source)
     if let lock = LockFile(path) {
       mismatch.correction = lock.correction
@@ -98,6 +100,8 @@ struct CopyMismatches {
       mismatch.correction = FileCorrection("Create \(path) from \(template), and check its values")
       mismatch.correction?.command = (["cp", "-n", "./" + template, "./" + path], "")
     } else {
+      let others = namesakes(of: source)
+      if !others.isEmpty { mismatch.statement += ", only \(others.listed(max: 3))" }
       mismatch.correction = FileCorrection("Create \(path) before the build, or correct that path")
     }
     return mismatch
@@ -120,7 +124,23 @@ struct CopyMismatches {
     {
       return beside
     }
-    return PathMismatches.similar(to: path, among: build.contextFiles)
+    return startedScript(named: path) ?? PathMismatches.similar(to: path, among: build.contextFiles)
+  }
+
+  private func namesakes(of path: String) -> [String] {
+    build.contextFiles.filter { file in file.hasSuffix("/" + path) && !PathMismatches.isSample(file)
+    }
+  }
+
+  /// The project's only script of a name that the image starts; nobody makes that before a build.
+  private func startedScript(named path: String) -> String? {
+    let start = [build.image?.entrypoint, build.image?.command].flatMap { step in step?.words ?? []
+    }
+    let found = namesakes(of: path)
+    guard [".py", ".sh", ".rb"].contains(where: path.hasSuffix),
+      start.map(\.lastPathPart).contains(path.lastPathPart)
+    else { return nil }
+    return found.count == 1 ? found[0] : nil
   }
 
   /// The destination may be the same word, and stays.

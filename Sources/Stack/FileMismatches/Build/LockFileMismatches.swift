@@ -13,7 +13,9 @@ struct LockFile {
   private static let rows = BuiltInPatterns.table("lock-files")
 
   init?(_ path: String) {
-    guard let row = Self.rows.first(where: { row in row["name"]?.text == path.lastPathPart }) else { return nil }
+    guard let row = Self.rows.first(where: { row in row["name"]?.text == path.lastPathPart }) else {
+      return nil
+    }
     self.path = path
     self.row = row
   }
@@ -30,7 +32,9 @@ struct LockFile {
 
   var correction: FileCorrection {
     var correction = FileCorrection("Write \(path) from \(manifest)")
-    correction.command = (self["update"].split(separator: " ").map(String.init), ImagePath.parent(of: path))
+    correction.command = (
+      self["update"].split(separator: " ").map(String.init), ImagePath.parent(of: path)
+    )
     return correction
   }
 }
@@ -45,20 +49,24 @@ struct LockFileMismatches {
     guard let name = LockFile(error.name)?.manifest,
       let target = ImagePath.absolute(name, in: process.workingFolder)
     else { return nil }
-    guard let manifest = paths.visibleFiles[target], let lock = LockFile(manifest.folderPrefix + error.name)
+    guard let manifest = paths.visibleFiles[target],
+      let lock = LockFile(manifest.folderPrefix + error.name)
     else { return paths.missing(error.name) }
     guard image.build.listing.presence(of: lock.path).exists else { return absent(lock) }
     guard error["stale"] != nil else { return paths.missing(error.name) }
-    var mismatch = FileMismatch(.file, "the lock file \(lock.path) does not fit \(manifest)", at: process.command?.place())
+    var mismatch = FileMismatch(
+      .file, "the lock file \(lock.path) does not fit \(manifest)", at: process.command?.place())
     mismatch.correction = lock.correction
     return mismatch
   }
 
   private func absent(_ lock: LockFile) -> FileMismatch {
-    var mismatch = FileMismatch(.file, "the project has no \(lock.path)", at: process.command?.place(marking: lock["strict"]))
+    var mismatch = FileMismatch(
+      .file, "the project has no \(lock.path)", at: process.command?.place(marking: lock["strict"]))
     if let other = lock.alternatives.first(where: image.build.listing.files.contains) {
       mismatch.statement += ", but \(other)"
-      return mismatch.corrected("Install with the package manager of \(other), which has the tested versions")
+      return mismatch.corrected(
+        "Install with the package manager of \(other), which has the tested versions")
     }
     guard let edited = process.command?.replacing(lock["strict"], with: lock["loose"]) else {
       mismatch.correction = lock.correction
@@ -66,6 +74,7 @@ struct LockFileMismatches {
     }
     return mismatch.corrected(
       "Install without a lock file", by: edited,
-      caution: "Each build may then get other versions. To lock them instead, run \(lock["update"]).")
+      caution:
+        "Each build may then get other versions. To lock them instead, run \(lock["update"]).")
   }
 }

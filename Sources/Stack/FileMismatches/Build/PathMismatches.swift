@@ -117,7 +117,7 @@ struct PathMismatches {
   }
 
   /// Whether a file belongs to tests or documents, and so never stands in for its namesake.
-  private static func isSample(_ path: String) -> Bool {
+  static func isSample(_ path: String) -> Bool {
     path.split(separator: "/").dropLast().map(String.init).contains(where: sampleFolders.contains)
   }
 
@@ -192,16 +192,20 @@ struct PathMismatches {
 
   /// The place alone, since only the user knows which module is meant.
   private func unknownStartModule(_ name: String, in folder: String) -> FileMismatch? {
-    let files = visibleFiles.keys.compactMap { path in ImagePath.remainder(of: path, below: folder) }
+    let files = visibleFiles.keys.compactMap { path in ImagePath.remainder(of: path, below: folder)
+    }
     let modules = files.filter { file in file.hasSuffix(".py") && !file.contains("/") }.sorted()
     let present = modules.isEmpty ? "" : ", only \(modules.listed(max: 4))"
     return process.commands.firstResult { command in
       guard let token = command.startModule(within: name) else { return nil }
       return FileMismatch(
-        .command, "the folder \(folder) has no module \(name) for \(command.name) to start\(present)",
+        .command,
+        "the folder \(folder) has no module \(name) for \(command.name) to start\(present)",
         at: command.place(marking: token)
       )
-      .corrected("Name the module of the application at \(command.place().location)", needsBuild: !command.isOfCompose)
+      .corrected(
+        "Name the module of the application at \(command.place().location)",
+        needsBuild: !command.isOfCompose)
     }
   }
 
@@ -314,7 +318,8 @@ struct PathMismatches {
     else { return nil }
     if command.words.first == word, let copy = stageCopy(to: path) {
       return FileMismatch(
-        .program, "the build copies \(path), so \(image.state.base.text) lacks the loader or interpreter that it asks for",
+        .program,
+        "the build copies \(path), so \(image.state.base.text) lacks the loader or interpreter that it asks for",
         at: image.place(of: copy)
       )
       .corrected("Link it statically, or run it on the system that has built it").asLikely
@@ -329,7 +334,9 @@ struct PathMismatches {
   private func stageCopy(to path: String) -> Step? {
     image.state.steps.last { step in
       guard let copy = step.copy, copy.from != nil else { return false }
-      return copy.sources.contains { source in source.isLiteral && copy.targets(of: source.path).contains(path) }
+      return copy.sources.contains { source in
+        source.isLiteral && copy.targets(of: source.path).contains(path)
+      }
     }
   }
 

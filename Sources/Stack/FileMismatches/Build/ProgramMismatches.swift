@@ -18,7 +18,8 @@ struct ProgramMismatches {
     else { return nil }
     guard isSurelyProgram else { return missingSystemPackage(name) }
     let checks = [
-      otherPackageManager, inWorkingFolder, inVirtualEnvironment, ofDependency, ofOtherStage, missingSystemPackage,
+      otherPackageManager, inWorkingFolder, inVirtualEnvironment, ofDependency, ofOtherStage,
+      missingSystemPackage,
       unlistedTool,
     ]
     return checks.firstResult { check in check(name) }
@@ -76,7 +77,8 @@ struct ProgramMismatches {
 
   /// An unknown base image may have set another user.
   private var isKnownToBuildAsRoot: Bool {
-    state.base.isKnown || state.base.reference.isOfficial || state.lastRun(of: state.packageManager?.programs ?? []) != nil
+    state.base.isKnown || state.base.reference.isOfficial
+      || state.lastRun(of: state.packageManager?.programs ?? []) != nil
   }
 
   /// The place and the reason alone, for a program or a library of which no package is known.
@@ -84,7 +86,9 @@ struct ProgramMismatches {
     let name = error.name
     guard error.kind != .path, name.isPlainName, !name.contains("/"), !name.hasSuffix(".sh"),
       process.dependency(named: name) == nil,
-      !state.steps.contains(where: { step in step.keyword == "RUN" && step.instruction.arguments.contains(name) })
+      !state.steps.contains(where: { step in
+        step.keyword == "RUN" && step.instruction.arguments.contains(name)
+      })
     else { return nil }
     let named = process.command(naming: name)?.place(marking: name)
     let mismatch = FileMismatch(
@@ -93,7 +97,8 @@ struct ProgramMismatches {
       at: named ?? image.place(of: image.from, marking: state.base.text))
     // A word of the start command may be misspelt, or a program of the project.
     guard named == nil || process.step != nil else { return mismatch.asLikely }
-    return mismatch.corrected("Install the package that has \(name) in \(image.dockerfile.path)").asLikely
+    return mismatch.corrected("Install the package that has \(name) in \(image.dockerfile.path)")
+      .asLikely
   }
 
   /// The entrypoint of Node's image gives a command that is not in `PATH` to node, as a file.
@@ -164,14 +169,20 @@ struct ProgramMismatches {
 
   /// uv installs into `.venv`, and a second copy of a program outside of it would not find its packages.
   private func inVirtualEnvironment(_ name: String) -> FileMismatch? {
-    guard let step = Self.installation(among: state.steps), step.runs(anyOf: ["sync"]), !step.runs(anyOf: ["--system", "pipenv", "poetry"]),
-      SystemPackage(providing: name)?.name(forRuntime: "python") != nil || process.dependency(named: name) != nil,
+    guard let step = Self.installation(among: state.steps), step.runs(anyOf: ["sync"]),
+      !step.runs(anyOf: ["--system", "pipenv", "poetry"]),
+      SystemPackage(providing: name)?.name(forRuntime: "python") != nil
+        || process.dependency(named: name) != nil,
       let folder = ImagePath.absolute(".venv/bin", in: step.process.workingFolder),
       step.process.environment["UV_PROJECT_ENVIRONMENT"] == nil,
       state.process.environment["PATH"]?.contains(".venv") != true
     else { return nil }
-    return FileMismatch(.program, "the programs of uv sync are in \(folder), which is not in PATH", at: place(naming: name))
-      .corrected("Add that folder to PATH", by: image.inserting(["ENV PATH=\(folder):$PATH"], after: step))
+    return FileMismatch(
+      .program, "the programs of uv sync are in \(folder), which is not in PATH",
+      at: place(naming: name)
+    )
+    .corrected(
+      "Add that folder to PATH", by: image.inserting(["ENV PATH=\(folder):$PATH"], after: step))
   }
 
   private func ofDependency(_ name: String) -> FileMismatch? {
@@ -279,7 +290,8 @@ struct ProgramMismatches {
       })
     else { return nil }
     let mismatch = FileMismatch(
-      .program, "neither the Dockerfile nor a manifest installs \(package)", at: place(naming: name))
+      .program, "neither the Dockerfile nor a manifest installs \(package)", at: place(naming: name)
+    )
     // These tools have an environment of their own, which pip would miss.
     guard state.lastRun(of: ["uv", "poetry", "pipenv"]) == nil else {
       return mismatch.corrected("Add \(package) to the project's dependencies")

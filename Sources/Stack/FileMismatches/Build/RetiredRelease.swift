@@ -13,20 +13,25 @@ struct RetiredRelease {
     let steps = image.state.steps + [step]
     let release = String(error.version.prefix(while: \.isLetter))
     let isAdded = steps.contains { other in other.instruction.arguments.contains(error.name) }
-    let isOfficial = [".debian.org", ".debian.net", ".ubuntu.com"].contains(where: error.name.containsBytes)
+    let isOfficial = [".debian.org", ".debian.net", ".ubuntu.com"].contains(
+      where: error.name.containsBytes)
     guard isOfficial || (BaseImage.isRetired(release: release) && !isAdded) else {
       return FileMismatch(
-        .setting, "the repository \(error.name) has nothing for \(error.version)", at: image.place(of: step))
+        .setting, "the repository \(error.name) has nothing for \(error.version)",
+        at: image.place(of: step))
     }
     if let adding = steps.first(where: { other in other.runs(anyOf: [error.version]) }) {
       return FileMismatch(
-        .setting, "the mirrors no longer have \(error.version)", at: image.place(of: adding, marking: error.version))
+        .setting, "the mirrors no longer have \(error.version)",
+        at: image.place(of: adding, marking: error.version))
     }
     let mismatch = FileMismatch(
       .setting, "the base image \(base.text) is of \(release), which the mirrors no longer serve",
       at: image.place(of: image.from, marking: base.text))
     guard BaseImage.isRetired(release: release), let successor = base.nameOnSupportedRelease else {
-      let hint = base.oldestSupportedVersion.map { version in "; those of \(base.reference.name) begin with \(version)" }
+      let hint = base.oldestSupportedVersion.map { version in
+        "; those of \(base.reference.name) begin with \(version)"
+      }
       return mismatch.corrected("Take a base image of a supported release" + (hint ?? ""))
     }
     return mismatch.corrected("Build on \(successor)", by: moved(from: release))
@@ -35,10 +40,12 @@ struct RetiredRelease {
   /// All stages of that release move together, since each runs what another has built.
   private func moved(from release: String) -> SourceText? {
     var edited = image.dockerfile
-    for stage in image.build.stages where stage.base.text == base.text || stage.base.release == release {
+    for stage in image.build.stages
+    where stage.base.text == base.text || stage.base.release == release {
       if stage.parent == nil {
         guard let successor = stage.base.nameOnSupportedRelease,
-          let retagged = edited.replacing(stage.base.text, with: successor, in: stage.steps[0].instruction.lines)
+          let retagged = edited.replacing(
+            stage.base.text, with: successor, in: stage.steps[0].instruction.lines)
         else { return nil }
         edited = retagged
       }
@@ -50,7 +57,8 @@ struct RetiredRelease {
   private func renamingPackages(in text: SourceText, of step: Step) -> SourceText {
     let lines = step.instruction.lines
     return step.words.distinct().reduce(text) { text, name in
-      guard let package = SystemPackage(replacing: name), step.installs(name), package.isAvailable(in: BaseImage.supportedRelease),
+      guard let package = SystemPackage(replacing: name), step.installs(name),
+        package.isAvailable(in: BaseImage.supportedRelease),
         let successor = package.names(for: .apt).first,
         // The same word may also be a command of the step.
         text.occurrences(of: name, in: lines).count == 1

@@ -58,7 +58,7 @@ struct RuntimeMismatches {
       && stage.base.runtimeVersion == own.runtimeVersion
     {
       guard !stage.base.reference.hasDigest else { return nil }
-      
+
       edited = edited?.replacing(
         stage.base.text, with: stage.base.name(forVersion: version),
         in: stage.steps[0].instruction.lines)

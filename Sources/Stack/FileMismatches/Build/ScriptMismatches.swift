@@ -28,13 +28,7 @@ struct ScriptMismatches {
   }
 
   private func windowsLineEnds(of script: SourceText) -> FileMismatch? {
-    guard script.hasWindowsLineEnds else { return nil }
-    let converted = SourceText(
-      path: script.path, bytes: script.bytes.replacing([0x0D, 0x0A], with: [0x0A]))
-    return FileMismatch(
-      .script, "the script \(script.path) has Windows line ends (CR LF)", at: script.place(1...1)
-    )
-    .corrected("Give \(script.path) Unix line ends", by: converted)
+    FileMismatch(lineEndsOf: script.bytes, at: script.path)
   }
 
   /// The copied file that a path means, or a bare name in one of the folders of `PATH`.
@@ -88,5 +82,19 @@ struct ScriptMismatches {
       at: image.place(of: copy)
     )
     .corrected("Make it executable in the image", by: image.inserting(lines, after: copy))
+  }
+}
+
+extension FileMismatch {
+  /// The mismatch of a script with Windows line ends, whether it is copied or mounted.
+  package init?(lineEndsOf bytes: [UInt8], at path: String) {
+    guard bytes.count <= 256 << 10, !bytes.contains(0), bytes.contains([0x0D, 0x0A]),
+      bytes.starts(with: "#!".utf8) || ImageState.isScriptName(path)
+    else { return nil }
+    let converted = SourceText(path: path, bytes: bytes.replacing([0x0D, 0x0A], with: [0x0A]))
+    self = FileMismatch(
+      .script, "the script \(path) has Windows line ends (CR LF)", at: converted.place(1...1)
+    )
+    .corrected("Give \(path) Unix line ends", by: converted)
   }
 }

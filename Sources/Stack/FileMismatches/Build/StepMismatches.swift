@@ -77,7 +77,8 @@ struct StepMismatches {
     var successors: [String] = []
     for name in names {
       guard let package = SystemPackage(replacing: name), package.isAvailable(in: base.release),
- let new = package.names(for: manager).first, new != name else {
+        let new = package.names(for: manager).first, new != name
+      else {
         return mismatch
       }
       successors.append(new)
@@ -118,11 +119,15 @@ struct StepMismatches {
     let place = image.place(of: step, marking: name)
     let stages = image.build.stages[..<step.stage].compactMap(\.name)
     guard step.copy != nil, !stages.isEmpty, !name.contains(where: "/:".contains) else {
-      return FileMismatch(.setting, "the registry has no \(name), or gives it only after docker login", at: place)
-        .corrected("Correct its name and tag, or log in")
+      return FileMismatch(
+        .setting, "the registry has no \(name), or gives it only after docker login", at: place
+      )
+      .corrected("Correct its name and tag, or log in")
     }
-    return FileMismatch(.setting, "no stage is called \(name), only \(stages.listed(max: 4))", at: place)
-      .corrected("Write the name of a stage after --from")
+    return FileMismatch(
+      .setting, "no stage is called \(name), only \(stages.listed(max: 4))", at: place
+    )
+    .corrected("Write the name of a stage after --from")
   }
 
   private var unconfirmed: FileMismatch {

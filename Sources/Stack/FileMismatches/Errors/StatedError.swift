@@ -4,12 +4,12 @@ package import Findings
 import Matching
 import YAML
 
-/// A line that matches a row of `Patterns/tables/file-errors.yaml`.
+/// A line that matches a row of `Patterns/tables/file-errors.yaml`, or a rule that `states` its kind.
 package struct StatedError {
   /// What the error says is missing or wrong.
   package enum Kind: String, Sendable {
     case refusal, group, user, external, instruction, target, package, release, confirmation
-    case network,  member, attribute, uninstalled
+    case table, network, member, attribute, uninstalled
     case lockFile = "lock-file"
     case runtime, library, program, bundler, module, denied, path, argument, setting
     case mountTarget = "mount-target"
@@ -34,8 +34,20 @@ package struct StatedError {
 
   static let rows: [(node: YAMLNode, templates: [Template])] = BuiltInPatterns.table("file-errors")
     .map { row in
-      (row, (row["match"]?.texts ?? []).compactMap { text in try? Template(text) })
+      (row, wordings(of: row).compactMap { text in try? Template(text) })
     }
+
+  /// The templates of the rules that a row refers to, with their object as `name`, and then its own.
+  static func wordings(of row: YAMLNode) -> [String] {
+    let ids = row["rules"]?.texts ?? []
+    let files = BuiltInPatterns.files.filter { file in ids.contains(file.id) }
+    let rules = files.flatMap { file in file.document.node["rules"]?.items ?? [] }
+    let stating = rules.filter { rule in rule["states"]?.text == row["kind"]?.text }
+    let shared = stating.flatMap { rule in rule["match"]?.texts ?? [] }.map { text in
+      text.replacing("{path", with: "{name").replacing("{file", with: "{name")
+    }
+    return shared.filter { text in text.contains("{name") } + (row["match"]?.texts ?? [])
+  }
 
   package init?(_ line: Evidence) {
     let text = line.text.trimmingBlanks
@@ -44,7 +56,8 @@ package struct StatedError {
         guard let captures = template.captures(in: text) else { continue }
         self.line = line
         self.rank = rank
-        values = Dictionary(zip(template.placeholders.map(\.name), captures)) { first, _ in first }
+        let unquoted = captures.map { capture in String(capture.trimming(while: "';".contains)) }
+        values = Dictionary(zip(template.placeholders.map(\.name), unquoted)) { first, _ in first }
         return
       }
     }
@@ -63,12 +76,22 @@ package struct StatedError {
     return all.filter { error in error.kind == .network }.prefix(1) + errors
   }
 
+  /// The tables that a log misses; the name is empty where an error has none.
+  package static func missingTables(in text: String) -> [String] {
+    let templates = rows.filter { row in row.node["kind"]?.text == Kind.table.rawValue }.flatMap(
+      \.templates)
+    return templates.compactMap { template in template.captures(in: text) }.map { names in
+      names.first ?? ""
+    }
+  }
+
   /// Whether a text has a failed import; this tries only a few rows.
   package static func hasFailedImport(_ text: String) -> Bool {
     importTemplates.contains { template in template.captures(in: text) != nil }
   }
 
-  private static let importTemplates: [Template] = rows.filter { row in row.node["ecosystem"] != nil }.flatMap(\.templates)
+  private static let importTemplates: [Template] = rows.filter { row in row.node["ecosystem"] != nil
+  }.flatMap(\.templates)
 
   package var kind: Kind? { self["kind"].flatMap(Kind.init) }
   package var name: String { self["name"] ?? "" }

@@ -15,5 +15,8 @@ package struct FileCorrection: Sendable {
   /// Whether the mismatch keeps the image from being built.
   package var isOfFailedBuild: Bool = false
 
+  /// Whether it writes values that a server may store at its first start.
+  package var setsFirstLogin: Bool = false
+
   package init(_ action: String) { self.action = action }
 }

@@ -88,7 +88,8 @@ extension Stack {
     if path == build.options.dockerfile || path == build.ignoreFile?.path { return true }
     guard !project.files.contains(path), !path.contains(".env") else { return false }
     // No mount renews what a step has made of a file, such as the packages of a manifest.
-    let isReadByStep = build.image?.lastRun(of: [path.lastPathPart ?? path]) != nil && path.hasSuffix(".txt")
+    let isReadByStep =
+      build.image?.lastRun(of: [path.lastPathPart ?? path]) != nil && path.hasSuffix(".txt")
     return (build.image?.files ?? [:]).contains { target, file in
       file.source == path && (isReadByStep || byName[service]?.mount(holding: target) == nil)
     }

@@ -105,9 +105,12 @@ package struct InputFiles {
 extension ComposeService {
   /// Whether its server reads only the file that its command names, and that names none.
   fileprivate var readsNoFile: Bool {
-    guard officialProduct?.traits.contains("reads-named-file") == true, imageReference?.isOfficial == true, build == nil
+    guard officialProduct?.traits.contains("reads-named-file") == true,
+      imageReference?.isOfficial == true, build == nil
     else { return false }
-    return !commandWords.contains { word in word.contains(where: "/$".contains) || word.contains(".conf") }
+    return !commandWords.contains { word in
+      word.contains(where: "/$".contains) || word.contains(".conf")
+    }
   }
 }
 

@@ -65,6 +65,16 @@ import Testing
   ])
   func aMistakeInOwnFilesIsNoDependency(error: String) { #expect(title(error) == nil) }
 
+  @Test(arguments: [
+    ("module 'pymongo' has no attribute 'Connection'", true),
+    ("module 'yaml' has no attribute 'gone'", false),
+    ("'Cart' object has no attribute 'sum'", false),
+    ("module 'pymongo' has no attribute 'erors'. Did you mean: 'errors'?", false),
+  ])
+  func onlyAnUnpinnedPackageMayHaveLostAnAttribute(error: String, hasMoved: Bool) {
+    #expect((title("AttributeError: " + error) != nil) == hasMoved)
+  }
+
   @Test func aListedPackageIsHiddenOrNeverInstalled() {
     let error = "Cannot find module 'pg'"
     #expect(title(error, mounts: "'.:/app', /app/node_modules")?.hasPrefix("The mount at") == true)

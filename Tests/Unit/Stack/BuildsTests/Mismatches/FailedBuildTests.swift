@@ -24,7 +24,7 @@ import YAML
 
   @Test func eachRowOfTheTableIsValid() {
     for (node, templates) in StatedError.rows {
-      #expect(templates.count == node["match"]?.texts.count, "line \(node.line)")
+      #expect(templates.count == StatedError.wordings(of: node).count, "line \(node.line)")
       #expect(node["kind"]?.text.flatMap(StatedError.Kind.init)?.rawValue == node["kind"]?.text)
     }
   }
@@ -79,7 +79,7 @@ import YAML
     ("node:22\nRUN npm ci\nENV NODE_ENV=production", "npm run build", "sh: 1: tsc: not found", nil),
     (
       "node:16-buster-slim", "npm run build",
-      #"For Next.js, Node.js version ">=20.9.0" is required."#, "FROM node:20-slim"
+      #"For Next.js, Node.js version ">=20.9.0" is required."#, "FROM node:20-bookworm-slim"
     ),
     (
       "node:22", "yarn",

@@ -1,0 +1,10 @@
+# What a new env file tells the clients of a server; `kind` is that of servers.yaml.
+#
+# scheme: of its URL. login: a URL needs one. database: the one that a server without any setting has.
+# words: those of variables that mean it, besides its hints. django: the value of ENGINE.
+- {kind: postgres, scheme: postgresql, login: true, database: postgres, django: django.db.backends.postgresql}
+- {kind: mysql, scheme: mysql, login: true, django: django.db.backends.mysql}
+- {kind: mongodb, scheme: mongodb}
+- {kind: redis, scheme: redis, database: '0', words: [CACHE, BROKER]}
+- {kind: rabbitmq, scheme: amqp, words: [BROKER]}
+- {kind: memcached, words: [CACHE]}

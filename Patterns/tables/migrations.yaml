@@ -1,0 +1,15 @@
+# The commands by which frameworks create the tables that are missing. None of them resets a database.
+#
+# file: in the service's working folder; has: a text in it. call: the program and the verb by which a script shows it.
+- {file: manage.py, has: django, run: python manage.py migrate --noinput, call: [manage.py, migrate]}
+- {file: migrations/env.py, has: flask, run: flask db upgrade, call: [db, upgrade]}
+- {file: alembic.ini, run: alembic upgrade head, call: [alembic, upgrade]}
+- {file: pyproject.toml, has: tool.aerich, run: aerich upgrade, call: [aerich, upgrade]}
+- {file: prisma/migrations/migration_lock.toml, run: npx --no prisma migrate deploy}
+- {file: prisma/schema.prisma, run: npx --no prisma db push}
+- {file: knexfile.js, run: 'npx --no knex migrate:latest'}
+- {file: knexfile.ts, run: 'npx --no knex migrate:latest'}
+- {file: package.json, has: '"sequelize-cli"', run: 'npx --no sequelize-cli db:migrate'}
+- {file: drizzle/meta/_journal.json, run: npx --no drizzle-kit migrate}
+- {file: bin/rails, run: 'bin/rails db:migrate'}
+- {file: artisan, run: php artisan migrate}

@@ -1,0 +1,105 @@
+import Basics
+import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+import Intake
+import Remedies
+import StackModel
+
+/// Proposes an env file that is missing or incomplete, where it would give a failing service what it misses.
+struct MissingEnvironment: CauseSource {
+  let stack: ObservedStack
+
+  /// A server says this only when it has no data.
+  private static let uninitialised = ["postgres/password-not-set", "mariadb/password-not-set"]
+
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    stack.workspace?.setup == nil ? [] : incidents.prefix(4).compactMap(candidate)
+  }
+
+  /// The files for a project that Compose refuses without them; nil if they would change nothing.
+  var correction: FileCorrection? { draft().flatMap(correction) }
+
+  /// The same before a first start that would leave a server without its password.
+  var correctionBeforeStart: FileCorrection? {
+    let isUnset = !stack.findings.all("compose/database-password-unset").isEmpty
+    return isUnset ? correction : nil
+  }
+
+  private func candidate(for incident: IncidentSymptoms) -> Candidate? {
+    guard let service = stack.model.service(named: incident.root),
+      let line = stack.decisive[incident.root]
+    else { return nil }
+    let missed = missedVariables(of: service, in: line, incident)
+    let sources = missed.flatMap { name in service[environment: name]?.variables.map(\.name) ?? [] }
+    guard !missed.isEmpty, let draft = draft(named: missed + sources),
+      let after = draft.draftedStack.service(named: service.name),
+      let name = missed.first(where: { name in after[environment: name]?.value.isEmpty == false }),
+      let correction = correction(of: draft)
+    else { return nil }
+    let paths = correction.files.keys.sorted()
+    let state =
+      paths.contains { path in stack.evidence.readFile(path) == nil } ? "missing" : "incomplete"
+    var candidate = Candidate(
+      .setup, link: .named, "docker/env-missing",
+      "\(name) is not set, since \(paths.listed(max: 2)) is \(state)",
+      service: service.name, failureClass: .settingMissing)
+    candidate.quote(line.evidence)
+    candidate.repair = .corrected(correction, service: service.name)
+    return candidate
+  }
+
+  /// The names in the error, or a server's passwords, for which the service has no value.
+  private func missedVariables(
+    of service: ComposeService, in line: DecisiveLine, _ incident: IncidentSymptoms
+  ) -> [String] {
+    var names: [String] = []
+    if isUninitialised(service.name) {
+      names = service.product?.passwordVariables ?? []
+    } else if incident.classes.contains(.settingMissing) || line.evidence.text.contains("KeyError")
+    {
+      let words = line.evidence.text.split { character in !character.isAlphanumeric(or: "_") }.map(
+        String.init)
+      names =
+        words.filter { word in word == word.uppercased() }
+        + incident.objects.map { name in name.uppercased() }
+    }
+    return names.distinct().filter { name in service[environment: name]?.value.isEmpty != false }
+  }
+
+  private func isUninitialised(_ service: String) -> Bool {
+    if let state = stack.container(of: service)?.state, state.isRunning, !state.isRestarting {
+      return false
+    }
+    return Self.uninitialised.contains { id in
+      stack.findings.finding(id, about: .service(service)) != nil
+    }
+  }
+
+  private func draft(named: [String] = []) -> EnvironmentDraft? {
+    guard var facts = stack.workspace?.setup, !hasUnwrittenValues else { return nil }
+    let empty = stack.model.services.map(\.name).filter(isUninitialised)
+    if !empty.isEmpty { facts.servicesWithoutData = (facts.servicesWithoutData ?? []) + empty }
+    return EnvironmentDraft(for: stack.model, facts, named: named)
+  }
+
+  /// Whether a container has values that no file has any more, which a new file would replace.
+  private var hasUnwrittenValues: Bool {
+    stack.model.services.contains { service in
+      guard let container = stack.container(of: service.name) else { return false }
+      return service.environmentFiles.contains { file in file.isRequired && !file.exists }
+        || service.unsetPassThroughs.contains { name in
+          container.variable(name.value)?.isEmpty == false
+        }
+        || service.environment.contains { variable in
+          variable.variables.contains(where: \.lacksValue)
+            && container.variable(variable.name) ?? variable.value != variable.value
+        }
+    }
+  }
+
+  private func correction(of draft: EnvironmentDraft) -> FileCorrection? {
+    stack.workspace?.setup.flatMap { facts in FileCorrection(draft, facts, in: stack.model) }
+  }
+}

@@ -1,0 +1,50 @@
+import Basics
+import ComposeFile
+import Diagnosis
+import Docker
+import FileMismatches
+import Findings
+import Intake
+import Remedies
+import StackModel
+
+/// Leads a missing table to the client whose project has the command that creates it.
+struct MissingTables: CauseSource {
+  let stack: ObservedStack
+
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    guard let migrations = stack.workspace?.setup?.migrations else { return [] }
+    return incidents.compactMap { incident in
+      let service = incident.root
+      guard let migration = migrations[service], let line = stack.decisive[service],
+        let error = StatedError(line.evidence), error.kind == .table
+      else { return nil }
+      let table = error.name.isEmpty ? "its tables" : "the table \(error.name)"
+      var candidate = Candidate(
+        .setup, link: .named, "failure/database-not-prepared", "No migration has created \(table)",
+        service: service, confidence: .likely, failureClass: .databaseNotPrepared)
+      candidate.cause.objects = line.objects
+      candidate.quote(line.evidence)
+      if stack.findings.finding(candidate.cause.id, about: .service(service)) != nil {
+        candidate.finding = nil
+      }
+      let databases = stack.model.dependencies(of: service).filter { name in
+        stack.model.service(named: name)?.product?.isDatabase == true
+      }
+      candidate.advise(
+        Remedy(
+          migration, of: service, database: databases.count == 1 ? databases.first : nil,
+          isRunning: isRunning(service), in: stack.known))
+      return candidate
+    }
+  }
+
+  private func isRunning(_ service: String) -> Bool {
+    guard stack.findings.finding("container/crashes", about: .service(service)) == nil else {
+      return false
+    }
+    return stack.container(of: service).map { container in
+      container.state.isRunning && !container.state.isRestarting
+    } ?? true
+  }
+}

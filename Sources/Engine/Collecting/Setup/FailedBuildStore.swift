@@ -1,0 +1,125 @@
+package import Analysis
+import Basics
+import Builds
+import ComposeFile
+import Docker
+import FileMismatches
+import Findings
+import Intake
+package import Redaction
+import StackModel
+
+/// The output of a project's last failed builds, of which the engine keeps nothing.
+///
+/// An output counts only while the files are the same, and its service has neither an image nor a container.
+package struct FailedBuildStore {
+  private struct Entry: Codable {
+    var folder: String
+    var service: String
+    var time: Timestamp
+    /// The hash of the files from which the service is built.
+    var files: UInt64
+    var output: String
+  }
+
+  private let file: StateFile
+  private let folder: ProjectFolder
+  private let environment: [String: String]
+
+  static let memberName: String = "last-build.log"
+  private static let maxEntries = 4
+  private static let maxOutputBytes = 64 << 10
+  private static let maxSeconds = 86_400.0
+
+  /// Nil if nothing is to be remembered.
+  package init?(of folder: String, _ environment: [String: String]) {
+    guard MemoryStore.active(environment) != nil, let state = StateFolder.path(environment) else {
+      return nil
+    }
+    self.folder = ProjectFolder(folder)
+    self.environment = environment
+    file = StateFile("\(state)/builds/\(String(FNV.hash(self.folder.path.utf8), radix: 16)).json")
+  }
+
+  private var entries: [Entry] {
+    let all: [Entry] = file.value() ?? []
+    return all.filter { entry in Timestamp.systemTime.seconds(since: entry.time) < Self.maxSeconds }
+  }
+
+  /// Keeps the end of an output without its secrets, if it shows a failed build of this project.
+  package func keep(_ output: [UInt8], redactor: Redactor) {
+    guard let failure = FailedBuild(output, source: Self.memberName),
+      let project = ProjectChoice(from: folder.path, environment)?.project(environment),
+      case let input = InputFiles(readFile: { [folder] path in
+        folder.bytes(of: path, limit: 256 << 10)
+      }),
+      let service = BuildDiagnosis(failure, in: Stack(project, files: input)).service,
+      let files = hash(of: service, in: project)
+    else { return }
+    var redactor = redactor
+    redactor.learn(log: output)
+    let text = redactor.redact(file: Self.memberName, output).suffix(Self.maxOutputBytes)
+    let entry = Entry(
+      folder: folder.path, service: service, time: .systemTime, files: files,
+      output: String(decoding: text, as: UTF8.self))
+    // A report does not depend on its own memory.
+    try? file.write(json: Array(([entry] + entries).distinct(by: \.files).prefix(Self.maxEntries)))
+  }
+
+  /// The output that still explains why a project has no container.
+  func member(for project: ComposeProject, _ workspace: Workspace) -> CollectedStack.Member? {
+    guard workspace.plan != nil else { return nil }
+    let entry = entries.first { entry in
+      workspace.services[entry.service]?.lacksImage == true
+        && entry.files == hash(of: entry.service, in: project)
+    }
+    return entry.map { entry in
+      CollectedStack.Member(
+        name: Self.memberName, bytes: Array(entry.output.utf8), content: .kind(.composeOutput))
+    }
+  }
+
+  private func hash(of name: String, in project: ComposeProject) -> UInt64? {
+    guard let options = project[service: name].flatMap(project.buildOptions),
+      let build = folder.build(options)
+    else { return nil }
+    // The user may save the output itself into the context.
+    let copied = build.contextFiles.map(build.projectPath).filter { path in
+      !path.hasSuffix(".log") && build.copies(path)
+    }
+
+    // A rollback restores the text of these, and not their time.
+    let edited = [options.dockerfile, build.ignoreFile?.path].compactMap(\.self) + project.files
+    let times = copied.filter { path in !edited.contains(path) }.map { path in
+      "\(path) \(folder.timeOfSaving(path)?.nanoseconds ?? 0)"
+    }
+    let parts = edited.compactMap(folder.text) + times
+    return FNV.hash(parts.joined(separator: "\n").utf8)
+  }
+
+  static func items(in root: String) -> [StateItem] {
+    StateFolder.paths(in: root).compactMap { path in
+      let entries: [Entry]? = StateFile(path).value()
+      return entries?.first.map { entry in
+        StateItem("the last failed build in \(entry.folder)", paths: [path], owners: [entry.folder])
+      }
+    }
+  }
+}
+
+extension BundleReading {
+  /// Keeps the failed build of a pipe or a saved log that was read in its project's folder.
+  package func keepFailedBuild(_ environment: [String: String]) {
+    guard let file = intake.files.first(where: { file in file.failedBuild != nil }),
+      let workspace = EvidenceReader(intake).evidence().0.workspace, workspace.isOfSavedLog == true,
+      workspace.folder
+        == ProjectChoice(from: ".", environment).map({ choice in
+          FolderProject.resolved(choice.folder)
+        }),
+      let output = try? file.tail(1 << 20, within: EvidenceReader.maxFileBytes)
+    else { return }
+    var redactor = Redactor()
+    learn(into: &redactor)
+    FailedBuildStore(of: workspace.folder, environment)?.keep(output, redactor: redactor)
+  }
+}

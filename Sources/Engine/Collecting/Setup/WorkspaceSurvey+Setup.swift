@@ -1,0 +1,88 @@
+import Basics
+import Builds
+import ComposeFile
+import Docker
+import Intake
+import Live
+import Platform
+import StackModel
+
+/// What only the engine knows about a first start.
+extension WorkspaceSurvey {
+  private static let maxArchiveBytes = 96 << 20
+
+  /// The end of each service's log.
+  var logTails: [String: ArraySlice<UInt8>] {
+    services.reduce(into: [:]) { tails, service in
+      tails[service.name] = container(of: service.name).flatMap { container in logs[container.id] }?
+        .suffix(64 << 10)
+    }
+  }
+
+  /// The services without a container whose volumes do not exist, and whose folders of data are empty.
+  func servicesWithoutData(plannedAs plan: Workspace.Plan?) -> [String] {
+    // A template may give the project or a mount another name.
+    guard let plan, plan.otherFolder == nil,
+      let volumes = source.lines(["volume", "ls", "--format", "{{.Name}}"])
+    else { return [] }
+    let template = folder.listing.template(of: ".env").flatMap(folder.text) ?? ""
+    let mayBeRenamed =
+      template.contains("COMPOSE_PROJECT_NAME") || project.root["name"]?.written != nil
+    func isNew(_ mount: VolumeMount, of service: ComposeService) -> Bool {
+      guard mount.kind == .volume else {
+        return mount.kind != .bind || holdsNoData(mount, of: service)
+      }
+      guard let declared = project.volumes.first(where: { volume in volume.name == mount.source }),
+        !declared.isExternal, declared.driverOptions.isEmpty, declared.node["name"]?.written == nil
+      else { return false }
+      if let given = declared.givenName { return !volumes.contains(given[...]) }
+      return !volumes.contains { name in
+        mayBeRenamed
+          ? name.hasSuffix("_" + declared.name) : name == "\(plan.project)_\(declared.name)"
+      }
+    }
+    return services.filter { service in
+      var uses: [VariableUse] = []
+      service.node["volumes"]?.collect(&uses)
+      return uses.isEmpty && service.node["volumes_from"] == nil
+        && service.volumes.allSatisfy { mount in mount.isReadOnly || isNew(mount, of: service) }
+    }.map(\.name)
+  }
+
+  /// An application also mounts its sources, and a server its settings and scripts.
+  private func holdsNoData(_ mount: VolumeMount, of service: ComposeService) -> Bool {
+    guard ports.isLocal, let source = mount.projectSource else { return false }
+    guard folder.exists(source) else { return true }
+    if service.build != nil, service.product == nil {
+      return !folder.files(below: source).contains { file in
+        file.hasSuffix(".db") || file.contains(".sqlite")
+      }
+    }
+    return mount.target.contains("initdb") || mount.target.isWithin("/etc")
+      || (try? FileSystem.names(in: "\(folder.path)/\(source)", limit: 2))?.isEmpty == true
+  }
+
+  /// The Python packages of a failed container, such as `flask-3.1.2`, from the names in its archive.
+  func installedPackages(of service: String) -> [Substring] {
+    let words = String(decoding: logTails[service] ?? [], as: UTF8.self).split(
+      whereSeparator: "\"( \n".contains)
+    guard let container = container(of: service), container.state.hasFailed,
+      let path = words.last(where: { word in word.first == "/" && word.contains("/site-packages/") }
+      ),
+      let end = path.firstRange(of: "/site-packages/")?.upperBound
+    else { return [] }
+    let archive = source.program.run(
+      ["cp", "\(container.id):\(path[..<end].dropLast())", "-"], environment: source.environment,
+      seconds: 5,
+      limit: Self.maxArchiveBytes, joinsErrors: false
+    ).output
+    return stride(from: 0, to: archive.count, by: 512).compactMap { start in
+      guard archive[start] == UInt8(ascii: "s") else { return nil }
+      let name = String(
+        decoding: archive[start...].prefix(100).prefix { byte in byte != 0 }, as: UTF8.self)
+      let parts = name.split(separator: "/")
+      guard parts.count == 2, name.hasSuffix(".dist-info/") else { return nil }
+      return parts[1].dropLast(".dist-info".count)
+    }
+  }
+}
