@@ -229,12 +229,11 @@ let package = Package(
     module(
       "Engine/Collecting",
       [
-        "Analysis", "Basics", "Builds", "CauseSources", "ComposeChecks", "ComposeFile", "Diagnosis",
-        "Docker",
-        "Essentials", "EvidenceFiles", "Failures", "FileMismatches", "Findings", "Health", "Intake",
-        "Interpretation", "Live", "LogImport", "LogStream", "Platform", "Redaction", "Remedies",
-        "Rendering", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateAdmin",
-        "WeaviateTriage", "BuiltInPatterns", "JSON", "YAML",
+        "Analysis", "Basics", "Builds", "BuiltInPatterns", "CauseSources", "ComposeChecks",
+        "ComposeFile", "Diagnosis", "Docker", "Essentials", "EvidenceFiles", "Failures",
+        "FileMismatches", "Findings", "Health", "Intake", "Interpretation", "JSON", "Live",
+        "LogImport", "LogStream", "Platform", "Redaction", "Remedies", "Rendering", "ReportModel",
+        "Rules", "StackModel", "Weaviate", "WeaviateAdmin", "WeaviateTriage", "YAML",
       ]),
     module(
       "Engine/Monitoring",

@@ -373,6 +373,7 @@
     - 'temporary error (try again later)'
     - 'after connection broken by'
     - 'getaddrinfo EAI_AGAIN'
+    - 'npm {:word} network request to'
   advice: 'Let the build reach that server: check its address, and the network, DNS, proxy and certificates of the engine'
 
 # Errors that only make a headline

@@ -28,7 +28,11 @@ extension FileCorrection {
       caution =
         "fix --apply generates \(draft.generated.listed(max: 4)). Keep the file, since it has the only copy."
     }
-    guard !draft.blocking.isEmpty else { return }
+    guard !draft.blocking.isEmpty else {
+      // The report of a log has no command for it, and leaves out a diff with a password.
+      if facts.servicesWithoutData == nil { action += ". logtriage fix --apply writes it" }
+      return
+    }
     let task = "Set \(draft.blocking.distinct().listed(max: 8)) there"
     let servers = draft.serversWithLogin.distinct().listed(max: 3)
     if draft.serversWithLogin.isEmpty {

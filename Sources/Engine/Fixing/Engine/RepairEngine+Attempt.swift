@@ -75,7 +75,12 @@ extension RepairEngine {
         // The advice of a cluster command holds commands, which must not be wrapped.
         if hasAdvice { user.show(redacted(reason)) } else { place.append(reason) }
         return (RepairResult(.notRepaired, place, continuation: hasAdvice ? nil : again), nil)
-      case .done: break
+      case .done:
+        if case .containers(let done) = operation, done.contains(where: \.builds),
+          diagnosis.containers.isEmpty
+        {
+          open[open.count - 1].hasPassedFirstBuild = true
+        }
       case let verdict: check = verdict
       }
     }

@@ -51,7 +51,8 @@ extension RepairEngine {
     if attempt.record.entry.changesImage == true {
       return "The new image stays. " + FixJournal.imageDanger
     }
-    guard keepsProven, attempt.isComplete, attempt.remedy.effect.isProvenByFiles, !attempt.isHarmful
+    guard keepsProven, attempt.isComplete || attempt.hasPassedFirstBuild,
+      attempt.remedy.effect.isProvenByFiles, !attempt.isHarmful
     else { return nil }
     return "The edit stays, since the files alone prove it right."
   }

@@ -17,6 +17,8 @@ package final class RepairEngine {
     var hasRun: Bool = false
     /// Whether all operations have succeeded.
     var isComplete: Bool = false
+    /// Whether its build has passed, in a project that had no container to lose.
+    var hasPassedFirstBuild: Bool = false
     /// Whether work that succeeded before it fails now.
     var isHarmful: Bool = false
   }
