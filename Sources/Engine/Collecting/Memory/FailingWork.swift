@@ -26,10 +26,12 @@ struct FailingWork {
       request in
       request.route.map { route in history.recovery(of: .named(route), since: start) } == .failing
     }
-    let failingKinds = Set(failing.map(\.kind))
-    if !failingKinds.isEmpty {
-      return requests.split { !$0.isSuccess }.contains { stretch in
-        Self.hasLasted(stretch) && stretch.contains { failingKinds.contains($0.kind) }
+    if !failing.isEmpty {
+      let stretches = requests.split { request in !request.isSuccess }.filter(Self.hasLasted)
+      return failing.contains { failed in
+        // A route that fails for a share of its requests has a few successes in a row anyway.
+        let needed = history.failures(of: .named(failed.route ?? "")).rate.successesNeeded
+        return stretches.contains { stretch in stretch.count { request in request.kind == failed.kind } >= needed }
       }
     }
     let known = kinds.filter(good.hasLogged)

@@ -46,7 +46,15 @@ struct IncidentEndings {
     let failing = earlierContainers(of: incident.root).filter { container in
       container.exitCode != 0 && !container.wasStopped
     }
-    return failing.compactMap(\.created).filter { created in created > last }.min()
+    guard let next = starts(of: incident.root).first(where: { start in start > last }) else { return nil }
+    return failing.contains { container in container.created == next } ? next : nil
+  }
+
+  /// When the present and the earlier containers of a service were created or started, in order.
+  private func starts(of service: String) -> [Timestamp] {
+    let present = evidence.engine.inspections.values.filter { container in container.service == service }
+    let all = earlierContainers(of: service) + evidence.engine.timelines(of: present)
+    return all.flatMap { container in [container.created, container.started] }.compactMap(\.self).sorted()
   }
 
   /// Whether something happened so near to the end of an incident that it may have ended it.
@@ -55,7 +63,10 @@ struct IncidentEndings {
       return false
     }
     guard incident.isPeriodExact else {
+      // Of all that followed the last look, only the next start can have ended it.
+      let next = starts(of: incident.root).first { start in start > last } ?? time
       return time.seconds(since: last) > -Sighting.tolerance && time > first
+        && time.seconds(since: next) <= Self.startSeconds
     }
     let distance = abs(time.seconds(since: last))
     // What came well after the last failure has not ended it.
@@ -77,7 +88,7 @@ struct IncidentEndings {
       return "\(name) was recreated at \(time)"
     }
     let logged = activity.rows.first { row in row.service == incident.root }?.starts ?? []
-    let time = latest(containers.compactMap(\.state.started)) ?? latest(logged)
+    let time = latest(starts(of: incident.root)) ?? latest(logged)
     return time.map { time in "\(name) started again at \(time)" }
   }
 

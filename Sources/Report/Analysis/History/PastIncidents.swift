@@ -7,7 +7,7 @@ import ReportModel
 
 /// Adds to the past incidents of a finished report what was seen during each, and what ended it.
 ///
-/// Their periods, roots and counts stay as the logs show them.
+/// Their periods and counts stay as the logs show them.
 struct PastIncidents {
   private let stack: ExaminedStack
 
@@ -118,6 +118,10 @@ extension Incident {
       cause.id = fact.id
       cause.text = fact.text
       cause.isTitle = false
+      if seen.statedSize == nil, root != seen.service {
+        affected = Set(affected + [root]).subtracting([seen.service]).sorted()
+        root = seen.service
+      }
     }
     sighting = known
   }

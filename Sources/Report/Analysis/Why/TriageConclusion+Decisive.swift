@@ -16,7 +16,7 @@ extension TriageConclusion {
       let names = [incident.root] + (members[incident.root] ?? [])
       let own = names.compactMap { remaining.removeValue(forKey: $0) }
       let cause = diagnosis.causes.first { $0.incident == incident.root }
-      lines += withProof(of: cause, own, assessed)
+      lines += withProof(of: cause, own, assessed).map { line in dated(line, within: incident) }
     }
     let unplaced = diagnosis.causes.first.flatMap { $0.incident == nil ? $0 : nil }
     lines += withProof(of: unplaced, remaining.sorted { $0.key < $1.key }.map(\.value), assessed)
@@ -26,6 +26,17 @@ extension TriageConclusion {
       if diagnosis.causes.first?.confidence == .confirmed { line.also = [] }
       return line
     }
+  }
+
+  /// An error that an earlier incident had too is quoted where it came in this one.
+  private static func dated(_ line: DecisiveLine, within incident: Incident) -> DecisiveLine {
+    guard let own = incident.outage?.line, own.service == line.service, own.failureClass == line.failureClass,
+      let age = line.evidence.time.flatMap({ time in own.evidence.time?.seconds(since: time) }),
+      age > HealthPolicy.repairDelay, line.failureClass?.isAboutPeer == true
+    else { return line }
+    var recent = line
+    recent.evidence = own.evidence
+    return recent
   }
 
   /// Prefers the line that proves a cause to a connection error or an unclassified line.

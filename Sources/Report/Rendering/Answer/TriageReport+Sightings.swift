@@ -23,6 +23,7 @@ extension TriageReport {
       sighting.place = event.fault?.placeLine
       sighting.change = event.fault?.blamedChanges.first(where: Self.isLead)
       if let cause = event.fault?.cause, isObserved(cause) {
+        if event.outage == nil { sighting.first = min(time, event.first ?? time) }
         sighting.fact = Sighting.Fact(id: cause.id, text: event.headline)
       }
       return sighting

@@ -60,10 +60,11 @@ extension ReportPage {
 
   private func cause(of event: Story.Event) -> Inline {
     let line = event.lineText(width: Self.overviewLineWidth) ?? ""
+    let isInHeadline = event.headline.contains(event.outage?.line?.evidence.text ?? line) || event.headline.contains(line)
     let slowRoute = event.outage?.slowWork.first?.comparison("took") ?? ""
     let change = event.incident.sighting?.change ?? event.fault?.blamedChanges.first
     let parts: [Inline] = [
-      Inline(event.headline), Inline(code: event.headline.contains(line) ? "" : line),
+      Inline(event.headline), Inline(code: isInHeadline ? "" : line),
       Inline(line.isEmpty ? slowRoute : ""),
       change.map { event.headline.contains($0.place) ? "" : "changed before: \(code: $0.place)" }
         ?? "",

@@ -119,6 +119,9 @@ struct OutageDivision {
     outage.route = share.routes.count == 1 ? share.routes.first { route in !route.isEmpty } : nil
     outage.isCut = whole.isCut && outage.first == whole.first
     outage.isEndLost = activity.isLost(after: outage.failures)
+    outage.slowWork = whole.slowWork.filter { slow in
+      slow.bursts.contains { burst in 2 * burst.sharedSeconds(with: outage.failures) >= burst.seconds ?? 0 }
+    }
     let showing = services.filter { service in
       service.activity.failures.kept.contains { burst in
         burst.sharedSeconds(with: outage.failures) >= 0

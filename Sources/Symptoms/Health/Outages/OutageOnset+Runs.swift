@@ -11,8 +11,9 @@ extension OutageOnset {
   /// Whether it is a deployment or a first start, and took no longer than those do.
   var isInterruption: Bool {
     guard let first = outage.first, let last = outage.last, isDeployment else { return false }
+    let limit = isWaitForNewContainer ? OutagePolicy.maxDeployment : OutagePolicy.maxInterruption
     let isBrief =
-      outage.countsRequests && last.seconds(since: first) <= OutagePolicy.maxInterruption
+      outage.countsRequests && last.seconds(since: first) <= limit
     // A log that began before the failures shows that no repair has replaced its container.
     let isFirstRun = outage.restarted.compactMap(service).contains { service in
       service.log.start?.seconds(since: first) ?? .infinity <= OutagePolicy.lead
@@ -20,6 +21,20 @@ extension OutageOnset {
     }
     let age = services.compactMap(\.log.start).min().map(last.seconds(since:)) ?? .infinity
     return isBrief || isFirstRun && !followsSuccess && age <= OutagePolicy.maxFirstStart
+  }
+
+  /// Whether the container that ended it was created at its onset, so that no broken one ran in between.
+  private var isWaitForNewContainer: Bool {
+    outage.restarted.compactMap(service).contains { service in
+      let earlier = (service.container?.earlierRuns ?? []).map(\.start)
+      // An earlier container's first run is the one with which its log begins.
+      let logStarts = (service.activity.lostPeriods ?? []).map(\.upperBound)
+      let hasNewLog = logStarts.contains { start in outage.overlaps(start, nil, within: 0) }
+      return ([service.container?.created] + (hasNewLog ? earlier : [])).contains { time in
+        let lead = time.flatMap { time in outage.first?.seconds(since: time) } ?? .infinity
+        return abs(lead) <= OutagePolicy.maxInterruption
+      }
+    }
   }
 
   /// A server that is stopped logs errors about the sessions that it ends, which do not count.

@@ -10,7 +10,7 @@ enum OutagePolicy {
   static let maxSuccessesPerFailure = 20
   /// The longest interruption around a deployment; a program needs so long to stop and start.
   static let maxInterruption = 15.0
-  /// The longest deployment that is told apart from the faults beside it, as an outage of its own.
+  /// The longest deployment of a new container; a busy host needs so long.
   static let maxDeployment = 30.0
   /// The longest wait at a first start, during which a database initializes and migrations run.
   static let maxFirstStart = 300.0

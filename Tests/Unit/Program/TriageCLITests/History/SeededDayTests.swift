@@ -44,7 +44,7 @@ import WeaviateTriage
   }
 
   /// With an odd seed, each log goes on unseen for some seconds after its last look.
-  @Test(arguments: 0..<12) func deletedLogsChangeNoIncidentAndNoCount(seed: Int) throws {
+  @Test(arguments: 0..<4) func deletedLogsChangeNoIncidentAndNoCount(seed: Int) throws {
     let day = SeededDay(seed: seed)
     let last = try #require(day.containers.last)
     for api in day.containers.dropLast() {

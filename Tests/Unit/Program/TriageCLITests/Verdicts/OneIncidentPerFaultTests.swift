@@ -147,6 +147,15 @@ import Testing
     #expect(try log.told() == told)
   }
 
+  @Test func aWarningThatCameAllAlongPicksNoRoot() throws {
+    var log = workerThatFallsSilent
+    for second in stride(from: 65, to: 180, by: 15) {
+      log.add("api-1", at: second, "WARNING card declined")
+      if second > 100 { log.add("worker-1", at: second, "INFO queue length: \(second)") }
+    }
+    #expect(try log.told() == ["worker is stalled"])
+  }
+
   @Test(arguments: [(false, ["db is stalled"]), (true, [])])
   func aSilentWorkerStallsWhileALockIsAwaited(isGranted: Bool, told: [String]) throws {
     var log = workerThatFallsSilent

@@ -86,6 +86,11 @@ import Testing
     #expect(hasSucceeded(log(line, at: 100..<110), hasCrashed: true) == clears)
   }
 
+  @Test func theSuccessesOfARouteThatFailsInPartClearNoChange() {
+    let lines = (100..<150).flatMap { second in requests("/a", second % 6 == 5 ? 500 : 200, at: second..<second + 1) }
+    #expect(hasSucceeded(lines) == false)
+  }
+
   @Test func workThatGoesOnIsNotTheFailingWork() {
     let lines =
       log("sent", at: 100..<120) + log("upload failed", at: [120]) + log("sent", at: [121])
