@@ -55,7 +55,13 @@ struct PeriodCauses {
     {
       result.cause = .init(result.cause.id, outage.explanation(in: incident))
     }
-    result.cause.evidence = candidates.flatMap(\.cause.supporting).distinct()
+    // A finding spans all its lines, so the timeouts of other incidents seem to lie in this one too.
+    let hasOwnError =
+      incident.basis == .logged && incident.outage?.line?.failureClass?.isAboutPeer != true
+    let cited = candidates.filter { candidate in
+      !hasOwnError || !candidate.cause.isEcho || candidate.cause.id == result.cause.id
+    }
+    result.cause.evidence = cited.flatMap(\.cause.supporting).distinct()
     return result
   }
 

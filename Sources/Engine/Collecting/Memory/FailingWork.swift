@@ -31,7 +31,9 @@ struct FailingWork {
       return failing.contains { failed in
         // A route that fails for a share of its requests has a few successes in a row anyway.
         let needed = history.failures(of: .named(failed.route ?? "")).rate.successesNeeded
-        return stretches.contains { stretch in stretch.count { request in request.kind == failed.kind } >= needed }
+        return stretches.contains { stretch in
+          stretch.count { request in request.kind == failed.kind } >= needed
+        }
       }
     }
     let known = kinds.filter(good.hasLogged)

@@ -42,19 +42,26 @@ struct IncidentEndings {
 
   /// The present containers and files have ended only the last of several incidents.
   private func creationOfFailingSuccessor(_ incident: Incident) -> Timestamp? {
-    guard !incident.isPeriodExact, let last = incident.until else { return nil }
+    guard !incident.isPeriodExact, incident.kind == .down, let last = incident.until else {
+      return nil
+    }
     let failing = earlierContainers(of: incident.root).filter { container in
       container.exitCode != 0 && !container.wasStopped
     }
-    guard let next = starts(of: incident.root).first(where: { start in start > last }) else { return nil }
+    guard let next = starts(of: incident.root).first(where: { start in start > last }) else {
+      return nil
+    }
     return failing.contains { container in container.created == next } ? next : nil
   }
 
   /// When the present and the earlier containers of a service were created or started, in order.
   private func starts(of service: String) -> [Timestamp] {
-    let present = evidence.engine.inspections.values.filter { container in container.service == service }
+    let present = evidence.engine.inspections.values.filter { container in
+      container.service == service
+    }
     let all = earlierContainers(of: service) + evidence.engine.timelines(of: present)
-    return all.flatMap { container in [container.created, container.started] }.compactMap(\.self).sorted()
+    return all.flatMap { container in [container.created, container.started] }.compactMap(\.self)
+      .sorted()
   }
 
   /// Whether something happened so near to the end of an incident that it may have ended it.
@@ -65,6 +72,10 @@ struct IncidentEndings {
     guard incident.isPeriodExact else {
       // Of all that followed the last look, only the next start can have ended it.
       let next = starts(of: incident.root).first { start in start > last } ?? time
+      // A fault without an error, such as a hang, may have ended long before with an unseen restart.
+      let isSilent =
+        incident.kind != .down && incident.sighting?.line == nil && incident.outage?.line == nil
+      if isSilent, time.seconds(since: last) > Self.startSeconds { return false }
       return time.seconds(since: last) > -Sighting.tolerance && time > first
         && time.seconds(since: next) <= Self.startSeconds
     }

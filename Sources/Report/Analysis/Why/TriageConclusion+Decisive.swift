@@ -30,7 +30,8 @@ extension TriageConclusion {
 
   /// An error that an earlier incident had too is quoted where it came in this one.
   private static func dated(_ line: DecisiveLine, within incident: Incident) -> DecisiveLine {
-    guard let own = incident.outage?.line, own.service == line.service, own.failureClass == line.failureClass,
+    guard let own = incident.outage?.line, own.service == line.service,
+      own.failureClass == line.failureClass,
       let age = line.evidence.time.flatMap({ time in own.evidence.time?.seconds(since: time) }),
       age > HealthPolicy.repairDelay, line.failureClass?.isAboutPeer == true
     else { return line }

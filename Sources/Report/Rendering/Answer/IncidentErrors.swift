@@ -8,10 +8,14 @@ struct IncidentErrors {
   /// The errors of no incident, and what is left of the others.
   private(set) var background: [ErrorList.Entry] = []
 
-  init(_ list: ErrorList, _ incidents: [Story.Event]) {
+  init(_ list: ErrorList, _ story: Story) {
+    let incidents = story.incidents
     byIncident = incidents.map { _ in [] }
     for entry in list.entries {
-      let shares = Self.shares(of: entry, in: incidents)
+      // The errors of a deployment are not those of the fault beside it.
+      let shares = Self.shares(of: entry, in: incidents + story.interruptions).filter { index, _ in
+        incidents.indices.contains(index)
+      }
       let count = shares.values.map(\.count).reduce(0, +)
       let isDecisive = shares.keys.contains { index in incidents[index].group == entry }
       // An error that mostly comes at other times only coincides with an incident.
@@ -29,7 +33,8 @@ struct IncidentErrors {
       var rest = entry
       rest.extent.count -= count
       let outside = entry.bursts.filter { burst in
-        Self.incident(of: burst, of: entry, in: incidents) == nil
+        Self.incident(of: burst, of: entry, in: incidents + story.interruptions) ?? .max
+          >= incidents.count
       }
       rest.extent.last = outside.last?.last ?? rest.extent.last
       background.append(rest)

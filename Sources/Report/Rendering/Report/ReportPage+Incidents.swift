@@ -60,7 +60,9 @@ extension ReportPage {
 
   private func cause(of event: Story.Event) -> Inline {
     let line = event.lineText(width: Self.overviewLineWidth) ?? ""
-    let isInHeadline = event.headline.contains(event.outage?.line?.evidence.text ?? line) || event.headline.contains(line)
+    let isInHeadline =
+      event.headline.contains(event.outage?.line?.evidence.text ?? line)
+      || event.headline.contains(line)
     let slowRoute = event.outage?.slowWork.first?.comparison("took") ?? ""
     let change = event.incident.sighting?.change ?? event.fault?.blamedChanges.first
     let parts: [Inline] = [

@@ -28,7 +28,7 @@ struct ReportPage {
   }
 
   var document: Document {
-    let errors = IncidentErrors(report.errors, story.incidents)
+    let errors = IncidentErrors(report.errors, story)
     var sections =
       fixes + [
         nextCheck, incidentSection(errors),

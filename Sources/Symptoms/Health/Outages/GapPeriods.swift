@@ -108,6 +108,11 @@ struct GapPeriods {
     guard let gap = Burst(spanning: gaps) else { return nil }
     var outage = log.outage(kind, gap, isOver: gap.last != log.end)
     (outage.measure, outage.gaps) = (.gap, gaps.compactMap(\.seconds))
+    if kind == .stalled, let seen = lastLook(in: gap) {
+      outage.failures.last.time = seen
+      outage.gaps = [outage.failures.seconds ?? 0]
+      outage.isEndLost = true
+    }
     if kind == .down { outage.line = stopLine(in: gap) }
     return outage
   }
@@ -138,6 +143,12 @@ struct GapPeriods {
     let isSteady = pauses.map(\.seconds).reduce(0, +) < seconds / 2
     guard missed >= OutagePolicy.minMissedWork, isSteady else { return nil }
     return withoutLostStart(Burst(first: gap.before, last: gap.after, count: missed))
+  }
+
+  /// The time within a gap after which the log is lost, so that the work may have gone on unseen.
+  private func lastLook(in gap: Burst) -> Timestamp? {
+    guard let first = gap.first.time, let last = gap.last.time else { return nil }
+    return activity.lostPeriods?.map(\.lowerBound).first { seen in first < seen && seen < last }
   }
 
   /// Where a log was last seen amid its work, the gap begins only with the next log.

@@ -120,7 +120,9 @@ struct OutageDivision {
     outage.isCut = whole.isCut && outage.first == whole.first
     outage.isEndLost = activity.isLost(after: outage.failures)
     outage.slowWork = whole.slowWork.filter { slow in
-      slow.bursts.contains { burst in 2 * burst.sharedSeconds(with: outage.failures) >= burst.seconds ?? 0 }
+      slow.bursts.contains { burst in
+        2 * burst.sharedSeconds(with: outage.failures) >= burst.seconds ?? 0
+      }
     }
     let showing = services.filter { service in
       service.activity.failures.kept.contains { burst in

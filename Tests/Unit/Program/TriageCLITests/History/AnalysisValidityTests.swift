@@ -1,18 +1,25 @@
-@testable import Diagnosis
 import Findings
-@testable import Monitoring
 import Testing
+
+@testable import Diagnosis
+@testable import Monitoring
 
 /// An analysis of the project whose logs end at second 100, beside the newer lines of a pipe.
 @Suite struct AnalysisValidityTests {
   private func time(_ second: Int64) -> Timestamp { Timestamp(nanoseconds: second * 1_000_000_000) }
 
   private func answer(_ verdict: Assessment.Verdict, _ seconds: ClosedRange<Int64>) -> Assessment {
-    let ends = [seconds.lowerBound, seconds.upperBound].map { second in Occurrence(record: 1, line: 1, time: time(second)) }
+    let ends = [seconds.lowerBound, seconds.upperBound].map { second in
+      Occurrence(record: 1, line: 1, time: time(second))
+    }
     var incident = Incident(root: "api", since: ends[0].time, until: ends[1].time)
     incident.outage = Outage(front: "api", failures: Burst(first: ends[0], last: ends[1], count: 9))
     var assessment = Assessment(verdict: verdict, summary: "")
-    if verdict == .faulty { assessment.incidents = [incident] } else { assessment.recovered = [incident] }
+    if verdict == .faulty {
+      assessment.incidents = [incident]
+    } else {
+      assessment.recovered = [incident]
+    }
     return assessment
   }
 

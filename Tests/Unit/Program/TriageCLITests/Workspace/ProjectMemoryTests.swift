@@ -87,7 +87,9 @@ import Testing
   }
 
   @Test func theSuccessesOfARouteThatFailsInPartClearNoChange() {
-    let lines = (100..<150).flatMap { second in requests("/a", second % 6 == 5 ? 500 : 200, at: second..<second + 1) }
+    let lines = (100..<150).flatMap { second in
+      requests("/a", second % 6 == 5 ? 500 : 200, at: second..<second + 1)
+    }
     #expect(hasSucceeded(lines) == false)
   }
 
