@@ -141,16 +141,3 @@ extension MCPTool {
       title: "Settings of \(service)", items: items, more: more)
   }
 }
-
-extension ToolTarget.Reading {
-  /// When the last run of a crash loop ended, in nanoseconds; nil without a crash loop.
-  func endOfFailedRun(of service: String) -> Int64? {
-    guard
-      report.assessment.services.contains(where: { $0.name == service && $0.basis == .crashLoop }),
-      let state = bundle.outcome.containers.first(where: { $0.service == service })?.state,
-      let finished = state.finished
-    else { return nil }
-    // The engine may stamp a last line after the exit, and waits at least 100 ms before a restart.
-    return min(finished.nanoseconds, .max - 50_000_000) + 50_000_000
-  }
-}

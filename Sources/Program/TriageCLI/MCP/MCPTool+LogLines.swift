@@ -26,7 +26,7 @@ extension MCPTool {
         )
       }
       if place.text == nil, place.line == nil, place.time == nil {
-        place.end = reading.endOfFailedRun(of: service)
+        place.end = reading.bundle.endOfFailedRun(of: service)
       }
       let folds = call.arguments["fold"]?.bool ?? true
       let excerpt = lines.excerpt(of: service, at: place, folds: folds, &reading.redactor)

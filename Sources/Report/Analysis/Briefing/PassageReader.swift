@@ -1,4 +1,6 @@
 import Basics
+import Diagnosis
+import Docker
 import EvidenceFiles
 import Findings
 import Intake
@@ -35,17 +37,19 @@ struct PassageReader {
     return quoted.map { own in passage(around: own, among: all, quoting: quote.text) }
   }
 
-  /// The last records of a service.
+  /// The last records of a service; in a crash loop, those of the run that failed.
   func end(of service: String) -> LogPassage? {
     let source = reading.outcome.logs.first { log in log.service == service }?.sources.last
     let all = records(of: logs(at: source ?? "").flatMap(end))
     let names = reading.outcome.report.topology.filter { entry in entry.service == service }
       .compactMap(\.container)
     let isOneContainer = reading.outcome.logs.count { log in log.sources.last == source } == 1
-    let last = all.last { record in
+    let own = all.filter { record in
       isOneContainer || names.contains(record.service)
         || ContainerName.service(from: record.service) == service
     }
+    let end = reading.endOfFailedRun(of: service) ?? .max
+    let last = own.last { record in record.time ?? .min <= end } ?? own.last
     return last.map { own in passage(around: own, among: all, quoting: "") }
   }
 
@@ -94,5 +98,20 @@ struct PassageReader {
       while reached <= lines.upperBound, cursor.advance(take) {}
     }
     return kept.sorted { one, other in one.line < other.line }
+  }
+}
+
+extension BundleReading {
+  /// When the last run of a crash loop ended, in nanoseconds; nil without a crash loop.
+  package func endOfFailedRun(of service: String) -> Int64? {
+    guard
+      outcome.report.assessment.services.contains(where: {
+        $0.name == service && $0.basis == .crashLoop
+      }),
+      let state = outcome.containers.first(where: { $0.service == service })?.state,
+      let finished = state.finished
+    else { return nil }
+    // The engine may stamp a last line after the exit, and waits at least 100 ms before a restart.
+    return min(finished.nanoseconds, .max - 50_000_000) + 50_000_000
   }
 }
