@@ -162,7 +162,8 @@ package struct ProjectText {
   /// The project as compose reads it with some files edited.
   func project(with edited: [String: [UInt8]], from files: [String]? = nil) -> ComposeProject {
     ComposeProject(
-      files: files ?? project.mainFiles, profiles: ["*"], environmentFiles: project.environmentFiles
+      files: files ?? project.mainFiles, environment: GeneratedSecret.standIns, profiles: ["*"],
+      environmentFiles: project.environmentFiles
     ) { edited[$0] ?? readFile($0) }
   }
 

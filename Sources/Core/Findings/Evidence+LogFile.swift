@@ -10,3 +10,8 @@ extension Evidence {
     return (String(member[folder.upperBound..<slash]), String(member[slash...]))
   }
 }
+
+extension Evidence {
+  /// The source of the lines of a failed build that an earlier run has kept.
+  package static var rememberedBuild: String { "last-build.log" }
+}

@@ -36,6 +36,14 @@ package final class Build {
 
   /// Nil if the Dockerfile cannot be read, or is not understood.
   package init?(_ options: Options, listing: ProjectListing, readFile: (String) -> [UInt8]?) {
+    var options = options
+    // BuildKit also takes the usual name in lower case.
+    let lowerCase = options.dockerfile.folderPrefix + "dockerfile"
+    if options.dockerfile.lastPathPart == "Dockerfile", !listing.files.contains(options.dockerfile),
+      listing.files.contains(lowerCase)
+    {
+      options.dockerfile = lowerCase
+    }
     guard let dockerfile = readFile(options.dockerfile).map(Dockerfile.init),
       dockerfile.isUnderstood,
       case let stages = StageReader(dockerfile, arguments: options.arguments).stages,

@@ -15,8 +15,13 @@ struct MissingTables: CauseSource {
   func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
     guard let migrations = stack.workspace?.setup?.migrations else { return [] }
     return incidents.compactMap { incident in
-      let service = incident.root
-      guard let migration = migrations[service], let line = stack.decisive[service],
+      // The database is the root where its client only passes the message on.
+      let clients = migrations.keys.filter { client in
+        stack.model.dependencies(of: client).contains(incident.root)
+      }
+      let service =
+        migrations[incident.root] == nil && clients.count == 1 ? clients[0] : incident.root
+      guard let migration = migrations[service], let line = stack.decisive[incident.root],
         let error = StatedError(line.evidence), error.kind == .table
       else { return nil }
       let table = error.name.isEmpty ? "its tables" : "the table \(error.name)"
@@ -24,6 +29,7 @@ struct MissingTables: CauseSource {
         .setup, link: .named, "failure/database-not-prepared", "No migration has created \(table)",
         service: service, confidence: .likely, failureClass: .databaseNotPrepared)
       candidate.cause.objects = line.objects
+      candidate.cause.incident = incident.root
       candidate.quote(line.evidence)
       if stack.findings.finding(candidate.cause.id, about: .service(service)) != nil {
         candidate.finding = nil

@@ -39,6 +39,8 @@ struct EditReach {
 
   /// The compose files without their overrides, if the edit gives them a mismatch.
   private static func baseProjects(_ files: [String: [UInt8]], _ text: ProjectText) -> [String] {
+    // Without its env file, a project has no values to compare with.
+    guard files.keys.contains(where: { path in text.bytes(path) != nil }) else { return [] }
     let all = text.project.mainFiles
     return all.indices.dropFirst().compactMap { end in
       let counts = [[:], files].map { edited in

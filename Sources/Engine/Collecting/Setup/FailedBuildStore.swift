@@ -26,7 +26,7 @@ package struct FailedBuildStore {
   private let folder: ProjectFolder
   private let environment: [String: String]
 
-  static let memberName: String = "last-build.log"
+  private static let memberName: String = Evidence.rememberedBuild
   private static let maxEntries = 4
   private static let maxOutputBytes = 64 << 10
   private static let maxSeconds = 86_400.0

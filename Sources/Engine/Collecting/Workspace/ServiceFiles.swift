@@ -115,6 +115,7 @@ struct ServiceFiles {
     missingBuildFile = [options.context, options.dockerfile].first { path in !folder.exists(path) }
     guard let build = folder.build(options) else { return }
     self.build = build
+    missingBuildFile = nil
     let named = Set(build.contextCopies.flatMap(\.sources).map(\.path).map(build.projectPath))
     let sources = Self.mountSources(of: service)
     let files = folder.files(below: options.context).filter { file in
@@ -123,7 +124,7 @@ struct ServiceFiles {
         && (Self.manifests.contains(file.lastPathPart ?? "")
           || !others.contains(file) && !sources.contains(where: file.isWithin))
     }
-    built = ([options.dockerfile] + files).distinct()
+    built = ([build.options.dockerfile] + files).distinct()
     mounted.removeAll(where: Set(built).contains)
   }
 

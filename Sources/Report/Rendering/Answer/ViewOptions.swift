@@ -11,6 +11,8 @@ enum ViewOptions {
   /// The options for the present fault, the largest past one, or the errors; nil without any.
   static func of(_ report: TriageReport, quoting quote: Fault.Quote?) -> [String]? {
     let assessment = report.assessment
+    // `view` reads the logs of containers, and a remembered build is none of them.
+    guard quote?.evidence.source != Evidence.rememberedBuild else { return nil }
     // The lines of an incident that only the history shows are gone.
     let logged = assessment.recovered.filter { $0.sighting == nil || $0.outage != nil }
     let largest = logged.max {

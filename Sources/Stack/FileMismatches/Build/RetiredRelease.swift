@@ -54,10 +54,21 @@ struct RetiredRelease {
     return edited
   }
 
+  /// Also through a variable of the step: `DEPS="git curl" && apt-get install $DEPS`.
+  private static func installs(_ name: String, _ step: Step) -> Bool {
+    let assignments = step.instruction.arguments.split(whereSeparator: "&;".contains).compactMap(
+      \.trimmingBlanks.assignment)
+    let holders = assignments.filter { _, value in
+      value.split(whereSeparator: " \t\"'".contains).contains(name[...])
+    }
+    return ([name] + holders.flatMap { variable, _ in ["$\(variable)", "${\(variable)}"] })
+      .contains(where: step.installs)
+  }
+
   private func renamingPackages(in text: SourceText, of step: Step) -> SourceText {
     let lines = step.instruction.lines
     return step.words.distinct().reduce(text) { text, name in
-      guard let package = SystemPackage(replacing: name), step.installs(name),
+      guard let package = SystemPackage(replacing: name), Self.installs(name, step),
         package.isAvailable(in: BaseImage.supportedRelease),
         let successor = package.names(for: .apt).first,
         // The same word may also be a command of the step.

@@ -8,7 +8,15 @@ package enum GeneratedSecret {
 
   static func mark(_ number: Int) -> String { "${GENERATED_SECRET_\(number):?}" }
 
-  package static func isMarked(in bytes: [UInt8]) -> Bool {
+  /// The variables with which a plan reads each mark as some value.
+  package static var standIns: [String: String] {
+    Dictionary(
+      uniqueKeysWithValues: numbers.map { number in
+        ("GENERATED_SECRET_\(number)", "generated-\(number)")
+      })
+  }
+
+  private static func isMarked(in bytes: [UInt8]) -> Bool {
     String(decoding: bytes, as: UTF8.self).containsBytes(of: "${GENERATED_SECRET_")
   }
 

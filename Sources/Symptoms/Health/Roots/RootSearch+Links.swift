@@ -45,7 +45,11 @@ extension RootSearch {
       period.followsSuccess
         && period.deployed.intersection([client.name, server.name]) == [client.name]
     }
-    if server.isUp, isLogin || isDeployed && server.symptom?.isAboutClient == true {
+    // An application that raises over a missing table lacks its own migration.
+    let lacksTable =
+      client.symptom?.isException == true
+      && [client, server].allSatisfy { side in side.symptom?.isMissingTable == true }
+    if server.isUp, isLogin || lacksTable || isDeployed && server.symptom?.isAboutClient == true {
       link(server, to: client, .witness)
     } else {
       link(client, to: server, .blocked, isKnown: calls(client, server))
@@ -189,5 +193,13 @@ extension RootSearch {
         link(server, to: client, .witness)
       }
     }
+  }
+}
+
+extension Symptom {
+  fileprivate var isMissingTable: Bool {
+    guard failureClass == .databaseNotPrepared, !text.contains("/docker-entrypoint-initdb.d/")
+    else { return false }
+    return text.contains("relation \"") && text.contains("does not exist")
   }
 }

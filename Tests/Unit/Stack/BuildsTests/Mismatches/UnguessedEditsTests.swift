@@ -29,6 +29,15 @@ import Testing
     #expect((edit != nil) == isEdited)
   }
 
+  @Test(arguments: [("$DEPS", true), ("jq", false)])
+  func aPackageInAnInstalledVariableIsRenamed(installed: String, isRenamed: Bool) {
+    let step = "RUN DEPS='git netcat' && apt-get update && apt-get install " + installed
+    let edit = WrittenProject("FROM debian:10\n" + step).edit(
+      after: step,
+      prints: "E: The repository 'http://mirror.test buster Release' no longer has a Release file.")
+    #expect(edit?.contains("netcat-openbsd") == isRenamed)
+  }
+
   @Test func aNewerRuntimeKeepsThePinnedRelease() {
     let edit = WrittenProject("FROM python:3.11-slim-bookworm\nRUN pip install .").edit(
       after: "RUN pip install .",
