@@ -101,7 +101,8 @@ package struct SavedLogProject {
 
   private static func doubt(about inputs: [LogFit.Input], in project: ComposeProject?) -> String {
     if inputs.contains(where: { input in input.file.failedBuild != nil }) {
-      return "none of its builds has this step at this line"
+      return project?.hasOuterBuild == true
+        ? "it builds from outside of its folder" : "none of its builds has this step at this line"
     }
     let prefixes = inputs.filter { input in input.file.kind == .composeLog }.flatMap(\.prefixes)
     let unknown = prefixes.filter { prefix in
@@ -121,10 +122,7 @@ package struct SavedLogProject {
     let name =
       prefixes.first ?? failure?.service ?? ProjectName.normalized(folder.path.lastPathPart ?? "")
     // A build whose context lies outside of the project may use any of its Dockerfiles.
-    let hasOuterBuild = project?.services.contains { service in
-      service.build != nil && project?.buildOptions(of: service) == nil
-    }
-    guard prefixes.count <= 1, hasOuterBuild != true else { return [] }
+    guard prefixes.count <= 1, project?.hasOuterBuild != true else { return [] }
     let used =
       project?.services.compactMap { service in project?.buildOptions(of: service)?.dockerfile }
       ?? []
@@ -186,5 +184,14 @@ package struct SavedLogProject {
     stack.logOwners = fit.owners
     stack.project = LocalProject(folder: folder.path)
     return stack
+  }
+}
+
+extension ComposeProject {
+  fileprivate var hasOuterBuild: Bool {
+    services.contains { service in
+      service.build != nil && service.node[path: ["build", "dockerfile_inline"]] == nil
+        && buildOptions(of: service) == nil
+    }
   }
 }
