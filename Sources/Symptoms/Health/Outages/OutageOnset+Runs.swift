@@ -11,7 +11,9 @@ extension OutageOnset {
   /// Whether it is a deployment or a first start, and took no longer than those do.
   var isInterruption: Bool {
     guard let first = outage.first, let last = outage.last, isDeployment else { return false }
-    let limit = isWaitForNewContainer ? OutagePolicy.maxDeployment : OutagePolicy.maxInterruption
+    let limit =
+      isWaitForNewContainer || followsFault
+      ? OutagePolicy.maxDeployment : OutagePolicy.maxInterruption
     let isBrief =
       outage.countsRequests && last.seconds(since: first) <= limit
     // A log that began before the failures shows that no repair has replaced its container.
@@ -21,6 +23,13 @@ extension OutageOnset {
     }
     let age = services.compactMap(\.log.start).min().map(last.seconds(since:)) ?? .infinity
     return isBrief || isFirstRun && !followsSuccess && age <= OutagePolicy.maxFirstStart
+  }
+
+  /// Whether it was divided from the fault just before it, as a rollback is.
+  private var followsFault: Bool {
+    neighbors.contains { other in
+      abs(outage.failures.first.seconds(since: other.last) ?? .infinity) <= OutagePolicy.lag
+    }
   }
 
   /// Whether the container that ended it was created at its onset, so that no broken one ran in between.
@@ -65,7 +74,13 @@ extension OutageOnset {
 
   func isDuring(_ start: Burst) -> Bool {
     guard let first = outage.first, let time = start.last.time else { return false }
-    return time > first && outage.overlaps(start.first.time, time, within: OutagePolicy.lead)
+    // The start that ends a fault comes only after the failures of its deployment.
+    let deployment = neighbors.first { other in
+      abs(other.first.seconds(since: outage.failures.last) ?? .infinity) <= OutagePolicy.lag
+        && other.seconds ?? 0 <= OutagePolicy.maxDeployment
+    }
+    let reach = OutagePolicy.lead + (deployment?.seconds ?? 0)
+    return time > first && outage.overlaps(start.first.time, time, within: reach)
   }
 
   func endedAtOnset(_ service: ServiceTimeline, isRestarted: Bool) -> Bool {

@@ -26,8 +26,12 @@ struct SuccessiveFaults {
   /// The work of each fault, in the order of time.
   var faults: [[FailedWork]] {
     var stretches = [work]
-    for case let start? in deployments.map(\.first.time) where !isAmidError(start) {
-      stretches += Self.halves(of: stretches.removeLast(), at: start)
+    // The last answers of the old container may come after the first refusal.
+    let middles = deployments.compactMap { deployment in
+      deployment.first.time?.adding(seconds: Int64((deployment.seconds ?? 0) / 2))
+    }
+    for middle in middles where !isAmidError(middle) {
+      stretches += Self.halves(of: stretches.removeLast(), at: middle)
     }
     return stretches.filter { stretch in !stretch.isEmpty }.flatMap(dividedByError)
   }

@@ -197,8 +197,15 @@ extension OutageOnset {
       lines.filter { $0.name == root && !$0.passesOn }
       + lines.filter { $0.symptom.peers.contains(root) && !$0.service.isProxy }
       + lines.filter(\.blamesClient)
-      + lines.filter { $0.name == root || $0.name == outage.front }
+      + lines.filter { line in line.name == root || line.name == outage.front && !isAccessLine(line)
+      }
     return candidates.first?.decisive
+  }
+
+  /// Some proxies log each failed request as an error, which gives no reason.
+  private func isAccessLine(_ line: Line) -> Bool {
+    line.service.isProxy && line.symptom.failureClass == nil
+      && line.symptom.first.record == outage.failures.first.record
   }
 
   var unlogged: [String] {
