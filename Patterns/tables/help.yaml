@@ -208,7 +208,7 @@
   summary: move damaged files of shards aside
   discussion:
     - >-
-      A replica is moved into the folder damaged only if the other nodes agree on its count. Of a
+      A replica is moved into the folder damaged only if the other nodes agree on its ids. Of a
       last copy only the damaged segment is moved, or the vector index is rebuilt. Without an
       option, the logs say which vector indexes are damaged.
     - *repair-step
