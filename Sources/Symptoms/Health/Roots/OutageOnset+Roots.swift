@@ -205,7 +205,9 @@ extension OutageOnset {
   /// Some proxies log each failed request as an error, which gives no reason.
   private func isAccessLine(_ line: Line) -> Bool {
     line.service.isProxy && line.symptom.failureClass == nil
-      && line.symptom.first.record == outage.failures.first.record
+      && line.service.activity.failures.kept.contains { burst in
+        burst.first.record == line.symptom.first.record
+      }
   }
 
   var unlogged: [String] {
