@@ -206,7 +206,8 @@ extension OutageOnset {
   private func isAccessLine(_ line: Line) -> Bool {
     line.service.isProxy && line.symptom.failureClass == nil
       && line.service.activity.failures.kept.contains { burst in
-        burst.first.record == line.symptom.first.record
+        // The request may be counted at the error just before its access line.
+        (0...1).contains(line.symptom.first.record - burst.first.record)
       }
   }
 
