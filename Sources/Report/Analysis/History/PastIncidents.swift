@@ -104,6 +104,8 @@ extension Incident {
     var known = sighting ?? Sighting(of: root, first: seen.first, last: seen.last)
     let isSameError = line == nil || seen.hasError(of: line)
     if isSameError, known.line?.around == nil { known.line = seen.line ?? known.line }
+    // Once its container is gone, the line is cited in the kept log and not in the present one.
+    if isSameError, let source = outage?.line?.evidence.source { known.line?.source = source }
     known.place = known.place ?? seen.place
     // No incident begins before its cause.
     if let change = seen.change,
