@@ -25,6 +25,8 @@ struct IntendedServer {
     let ofKind = others.filter { server in
       guard let own = server.product else { return false }
       if let product { return product.kind == own.kind }
+      // `CACHE_HOST` means the service `cache`, if that has its port.
+      if connection.family == KeyWords.of(server.name), hasPort(server) { return true }
       return connection.isToDatabase && own.isDatabase && endpoint.scheme == nil
         || agreement(server) >= 2
     }
