@@ -226,6 +226,7 @@ package enum EvidenceKind: Equatable, Sendable {
     if lower.hasSuffix(".yaml") || lower.hasSuffix(".yml") {
       let hasServices = text.split(whereSeparator: \.isNewline).contains { line in
         line.hasPrefix("services:") || line.hasPrefix("\"services\":")
+          || (line.hasPrefix("include:") && lower.contains("compose"))
       }
       return hasServices ? .composeFile : .other(why: "a YAML file without services")
     }
