@@ -2,7 +2,7 @@ import Basics
 
 /// All commands, in the order of the overview.
 enum CommandRegistry {
-  static let commands: [any Command.Type] = general + weaviate
+  static let commands: [any Command.Type] = general + weaviate + repairs
 
   private static let general: [any Command.Type] = [
     AnalyzeCommand.self, ViewCommand.self, ErrorsCommand.self, StatsCommand.self,
@@ -17,9 +17,10 @@ enum CommandRegistry {
     YAMLCommand.self, SchemaCommand.self, CompletionsCommand.self, InstallDocsCommand.self,
   ]
 
-  /// The commands that are of use only with Weaviate.
-  static let weaviate: [any Command.Type] =
-    [ClusterCommand.self, ProbeCommand.self, ClusterCopyCommand.self] + repairs
+  /// The commands for people who run Weaviate.
+  static let weaviate: [any Command.Type] = [
+    ClusterCommand.self, ProbeCommand.self, ClusterCopyCommand.self,
+  ]
 
   /// The steps of repairs for Weaviate.
   static let repairs: [any RepairCommand.Type] = [

@@ -56,7 +56,8 @@ extension HelpPage {
   static func overview(ofAll: Bool = false) -> String {
     let everyday = CommandRegistry.everyday.map { $0.syntax }
     let weaviate = CommandRegistry.weaviate.map { $0.syntax }
-    let titles = (everyday + weaviate).map(\.title)
+    let steps = CommandRegistry.repairs.map { command in command.syntax }
+    let titles = (everyday + weaviate + steps).map(\.title)
     let others = CommandRegistry.commands.map { $0.syntax }.filter { !titles.contains($0.title) }
     func rows(_ commands: [CommandSyntax]) -> String {
       let indent = 4 + (commands.map { $0.title.count }.max() ?? 0)
@@ -64,17 +65,22 @@ extension HelpPage {
         "  \($0.title)".padded(to: indent) + HelpPage($0).wrapped($0.summary, indent: indent)
       }.joined()
     }
-    let rest =
-      ofAll
-      ? "Other commands:\n\(rows(others))\nCommands for Weaviate:\n\(rows(weaviate))"
-      : "Run logtriage help all for the others."
+    let groups = """
+      Other commands:
+      \(rows(others))
+      Commands for Weaviate:
+      \(rows(weaviate))
+      Steps of Weaviate repairs; logtriage fix chooses them and their order:
+      \(rows(steps))
+      """
+    let rest = ofAll ? groups : "Run logtriage help all for the others, such as mcp for coding assistants."
     return """
       logtriage: find what is broken in a Docker stack, why, and how to fix it
 
         logtriage                        analyse the compose project in this folder
         logtriage app.log                analyse a log, a folder of logs or a bundle
         logtriage shop-db-1              analyse a container or a compose project
-        docker logs db 2>&1 | logtriage  analyse standard input
+        docker logs db 2>&1 | logtriage  analyse standard input, also that of a build
 
       Common commands:
       \(rows(everyday))
