@@ -31,7 +31,7 @@ rules:
     class: setting-missing
     object: '--agree-tos'
     meaning: It asks a question that nobody can answer in a container.
-    fix: Add --agree-tos --non-interactive -m you@example.org.
+    fix: Add --agree-tos --non-interactive -m, followed by your email address.
     source: certbot/certbot certbot/src/certbot/_internal/main.py @f769e35e
   - match: 'Either run as root, or set --config-dir, --work-dir, and --logs-dir to writeable paths.'
     class: path-not-permitted

@@ -13,7 +13,7 @@ rules:
     class: setting-invalid
     object: PGADMIN_DEFAULT_EMAIL
     meaning: The name of the first user must be a real mail address; names such as admin@localhost or admin@db.local are refused.
-    fix: Set PGADMIN_DEFAULT_EMAIL to an address like admin@example.com.
+    fix: Set PGADMIN_DEFAULT_EMAIL to an email address with a public domain, such as example.com.
     source: pgadmin-org/pgadmin4 pkg/docker/entrypoint.sh @bc58657d
   - class: path-not-permitted
     match:
