@@ -19,6 +19,8 @@ package struct Remedy: Equatable, Sendable {
     package var operations: [ContainerOperation] = []
     /// Whether its command continues where an earlier run of it has ended.
     package var isResumable = false
+    /// Whether it only says where an edit is needed, and not which one.
+    package var onlyNamesPlace = false
     /// The `logtriage cluster` commands that `command` prints; nil if it has others, or none.
     package var clusterCalls: [ClusterCall]?
     /// The diff that makes its change; nil if none does.

@@ -35,13 +35,18 @@ package struct ProjectAdvice {
     let start = Remedy.Step(
       "\(verb) \(service)" + (isEdited ? ", so that it runs the saved file" : ""),
       operations: [stack.operation(isBuilt ? .recreate(.built) : .restart, on: service)])
-    let correction =
-      location.map { "Correct \($0)" } ?? "Check the values that reach this line, or else the code"
-    return Remedy(isEdited ? [start] : [Remedy.Step(correction), start])
+    if isEdited { return Remedy([start]) }
+    var correction = Remedy.Step(
+      location.map { "Correct \($0)" } ?? "Check the values that reach this line, or else the code")
+    correction.onlyNamesPlace = true
+    return Remedy([correction, start])
   }
 
   package func correctOrReport(_ location: String) -> Remedy {
-    Remedy("Correct \(location) if the code is yours, or else report the error to its authors")
+    var correction = Remedy.Step(
+      "Correct \(location) if the code is yours, or else report the error to its authors")
+    correction.onlyNamesPlace = true
+    return Remedy([correction])
   }
 
   // MARK: Starts

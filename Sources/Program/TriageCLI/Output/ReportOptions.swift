@@ -63,6 +63,7 @@ struct ReportOptions: Sendable {
       renderer.links = links
       renderer.fixCommand = fix?.commandLine
       renderer.source = source
+      renderer.canAskModel = true
       renderer.canApply = fix?.isRunningStack ?? false
       return renderer.render(report)
     case .markdown:

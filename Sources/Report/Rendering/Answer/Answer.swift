@@ -99,7 +99,7 @@ struct Answer {
       remarks.append(
         Remark(
           label: .help,
-          text: "for exit statuses and settings, run logtriage alone, beside its compose file"))
+          text: "for exit statuses and settings, run logtriage in the project's folder"))
     }
     return remarks
   }

@@ -80,7 +80,8 @@ extension Fault {
       default:
         "\(status.name) \(status.state == .suspect && cause == nil ? "has logged" : "fails"): \(text)"
       }
-    if cause == nil, status.state != .suspect, !status.why.isAboutLine {
+    let isCounted = status.why.countsFailedWork && countedService == status.name
+    if cause == nil, status.state != .suspect, !status.why.isAboutLine, !isCounted {
       facts.insert(status.sentence, at: 0)
     }
     // Without a place in the code, only the message around the error says what was tried.

@@ -56,6 +56,8 @@ struct Fault {
   var facts: [String] = []
   /// The one of those facts that names the other services of the incident.
   var spread: String?
+  /// The service whose failed requests or jobs those facts count.
+  var countedService: String?
   var effects: [Effect] = []
   /// What changed before the service began to fail.
   var changes: [RecentChange] = []
@@ -67,6 +69,12 @@ struct Fault {
 
   /// The root of its incident.
   var root: String? { cause?.incident ?? services.first }
+
+  /// Whether it has a remedy that says what to change.
+  var hasFix: Bool {
+    guard let remedy else { return false }
+    return remedy.steps.first?.onlyNamesPlace != true
+  }
 
   /// The change that a ticket shows before the fix; it folds the others.
   var blamedChanges: [RecentChange] { changes.prefix(1).filter { $0.isCleared != true } }

@@ -151,7 +151,10 @@ struct FaultSelection {
         let state = facts.state(isQuoted: isQuoted, hasAPIFinding: apiTitle != nil)
         return [state, facts.spread].compactMap(\.self) + facts.sizes
       } ?? state(of: name, in: supporting, besides: fault.quotes)
-    fault.spread = incident.flatMap { IncidentFacts($0, name: name, statuses: statuses).spread }
+    if let incident {
+      let facts = IncidentFacts(incident, name: name, statuses: statuses)
+      (fault.spread, fault.countedService) = (facts.spread, facts.countedService)
+    }
     let shown = ([cause.title] + states).joined(separator: " ")
     fault.facts = (Prose.repeats(reason, shown) ? [] : [reason]) + cause.facts + states
     return fault
@@ -264,6 +267,7 @@ struct FaultSelection {
     }
     let facts = IncidentFacts(incident, name: nil, statuses: statuses)
     fault.facts = [facts.spread].compactMap(\.self) + facts.sizes
+    fault.countedService = facts.countedService
     return fault
   }
 

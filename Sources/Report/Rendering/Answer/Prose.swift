@@ -43,6 +43,13 @@ enum Prose {
     return kept
   }
 
+  /// A sentence without the part before its colon, if a headline begins with the same.
+  static func withoutLeadIn(_ sentence: String, of headline: String) -> String {
+    guard let colon = sentence.firstRange(of: ": ") else { return sentence }
+    let isRepeated = headline.hasPrefix(sentence[..<colon.upperBound])
+    return isRepeated ? String(sentence[colon.upperBound...]) : sentence
+  }
+
   /// The words of some titles that are long enough to carry meaning.
   static func words(_ titles: [String]) -> [String] {
     let text: String = titles.joined(separator: " ")

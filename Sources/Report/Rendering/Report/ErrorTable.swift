@@ -32,21 +32,27 @@ package struct ErrorTable {
     besides faults: [Fault], past: [Evidence], command: String, on page: inout TerminalPage
   ) -> Bool {
     let shown = faults.flatMap(\.errors) + past.compactMap(list.entries.stating)
-    let all = Self.folded(list.entries.filter { !shown.contains($0) })
+    let others = list.entries.filter { entry in !shown.contains(entry) }
+    let byRepetition = Dictionary(grouping: others) { entry in
+      faults.contains { fault in fault.accounts(for: entry) }
+    }
+    let all = Self.folded(byRepetition[false] ?? [])
     // Beside a fault or a story, the rows must not push the answer off the screen.
     let isAlone = faults.isEmpty && past.isEmpty
     let room = (Self.screenLines - page.lineCount) / 2
     let rows = all.filter { isAlone || !$0.isWarning }
       .prefix(min(Self.maxRows.short, max(faults.contains { $0.cause == nil } ? 3 : 1, room)))
-    guard !rows.isEmpty || !all.isEmpty && room > 0 else { return false }
-    page.blank()
+    let rest = all.filter { row in !rows.contains(row) } + Self.folded(byRepetition[true] ?? [])
+    guard !rows.isEmpty || room > 0 && !rest.isEmpty || !rest.allSatisfy(\.isWarning) else {
+      return false
+    }
+    if !rows.isEmpty { page.blank() }
     write(Array(rows), title: shown.isEmpty ? "Errors" : "Other errors", isWhole: false, on: &page)
-    let rest = all.filter { !rows.contains($0) }
     guard !rest.isEmpty else { return true }
-    let more =
-      rest.allSatisfy(\.isWarning)
-      ? Phrase.count(rest.count, "other warning") : "\(rest.count) more"
-    page.line([(more + ": ", .faint), (SanitizedText.line(command), .plain)], indent: 2)
+    var more = rows.isEmpty ? "\(rest.count) more in the log" : "\(rest.count) more"
+    if rest.allSatisfy(\.isWarning) { more = Phrase.count(rest.count, "other warning") }
+    page.line(
+      [(more + ": ", .faint), (SanitizedText.line(command), .plain)], indent: rows.isEmpty ? 0 : 2)
     return true
   }
 

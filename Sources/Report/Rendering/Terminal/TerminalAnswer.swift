@@ -17,7 +17,8 @@ struct TerminalAnswer {
   /// Writes the verdict and the faults.
   func write(on page: inout TerminalPage) {
     headline(answer.headline, id: answer.faults.first?.cause?.id, on: &page)
-    for caveat in answer.caveats { page.remark("note", .caution, caveat) }
+    // Without a fault, what limits the verdict is the most important thing to read.
+    if answer.faults.isEmpty { writeCaveats(on: &page) }
     for (index, fault) in answer.faults.prefix(Self.maxFaults).enumerated() {
       if index > 0 {
         page.blank()
@@ -35,7 +36,19 @@ struct TerminalAnswer {
     }
   }
 
+  /// Points to `--ask` where no rule knows the repair of the first fault.
+  func writeModelHint(on page: inout TerminalPage) {
+    guard let fault = answer.faults.first, !fault.hasFix else { return }
+    let text = "--ask COMMAND lets a model propose a fix; --format prompt shows its input"
+    page.remark(fault.remedy == nil ? "next" : "help", .note, text)
+  }
+
+  private func writeCaveats(on page: inout TerminalPage) {
+    for caveat in answer.caveats { page.remark("note", .caution, caveat) }
+  }
+
   func writeRemarks(on page: inout TerminalPage) {
+    if !answer.faults.isEmpty { writeCaveats(on: &page) }
     for remark in answer.remarks {
       page.remark(remark.label.rawValue, remark.label == .risk ? .caution : .note, remark.text)
       page.verbatim(remark.command ?? "", indent: 7) { _ in .note }
@@ -67,7 +80,7 @@ struct TerminalAnswer {
           [(row.gutter + " ", .faint), (row.text, row.isMark ? .bad : .plain)], indent: indent)
       }
     }
-    for fact in fault.facts { page.prose(fact) }
+    for fact in fault.facts { page.prose(Prose.withoutLeadIn(fact, of: fault.headline)) }
     for effect in fault.effects { page.effect(effect, maxRows: Self.maxTableRows) }
     // Where several changes are suspects, each is shown; beside any other answer, only the likeliest.
     let areSuspects = fault.cause?.isComposeState == true && fault.cause?.confidence != .confirmed
@@ -103,7 +116,7 @@ struct TerminalAnswer {
     }
     // The title is often the first step.
     if outline.isOneChange || outline.steps.first?.action.hasPrefix(remedy.title) == true {
-      change(outline, on: &page)
+      change(outline, labelled: fault.hasFix ? "fix" : "next", on: &page)
     } else {
       page.remark("fix", .good, remedy.title)
       for (index, step) in outline.steps.enumerated() {
@@ -129,10 +142,12 @@ struct TerminalAnswer {
   }
 
   /// Writes a change and its restart, as one sentence unless a diff or command separates them.
-  private func change(_ outline: FixOutline, on page: inout TerminalPage) {
-    var (label, actions) = ("fix", [String]())
+  private func change(
+    _ outline: FixOutline, labelled firstLabel: String, on page: inout TerminalPage
+  ) {
+    var (label, actions) = (firstLabel, [String]())
     for step in outline.steps {
-      let isFirst = label == "fix" && actions.isEmpty
+      let isFirst = label == firstLabel && actions.isEmpty
       actions.append(
         isFirst ? step.action : step.action.prefix(1).lowercased() + step.action.dropFirst())
       guard outline.hasDetails(step) || step == outline.steps.last else { continue }

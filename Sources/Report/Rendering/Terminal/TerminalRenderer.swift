@@ -24,6 +24,8 @@ package struct TerminalRenderer: Sendable {
   package var fixCommand: String?
   /// Whether the input is a running stack, to which that command can apply a fix.
   package var canApply = false
+  /// Whether the command that prints the report takes `--ask`.
+  package var canAskModel = false
   /// The words by which another command reads the same input; nil where it cannot be read again.
   package var source: [String]?
   /// The URL of each input that the terminal can open, by its path in the report.
@@ -40,6 +42,14 @@ package struct TerminalRenderer: Sendable {
     ShellWord.line(["logtriage", name] + (source ?? []) + options) ?? "logtriage \(name)"
   }
 
+  /// Whether the work of the whole logs says something that the faults do not; `--verbose` has it always.
+  private static func doesWorkAdd(to faults: [Fault], _ errors: ErrorList) -> Bool {
+    guard let first = faults.first else { return true }
+    let hasWork = !errors.work.isEmpty || !errors.otherWork.phrases.isEmpty
+    guard hasWork else { return first.cause == nil }
+    return faults.allSatisfy { fault in fault.countedService == nil }
+  }
+
   /// Returns the whole text, ending with a line break.
   package func render(_ report: TriageReport) -> String {
     var page = TerminalPage(columns: columns, usesColor: usesColor)
@@ -54,6 +64,7 @@ package struct TerminalRenderer: Sendable {
       )
       answer.write(on: &page)
       report.proposal?.write(on: &page, fixCommand: canApply ? fixCommand : nil)
+      if canAskModel, report.proposal == nil { answer.writeModelHint(on: &page) }
       story.writeOutages(on: &page)
       let errors = ErrorTable(report.errors)
       let faults = Array(story.answer.faults.prefix(TerminalAnswer.maxFaults))
@@ -63,7 +74,8 @@ package struct TerminalRenderer: Sendable {
         command: command("errors", report.selection.map(ViewOptions.of) ?? []), on: &page)
       let hasRows = story.writeActivity(belowErrors: hasErrors, on: &page)
       answer.writeRemarks(on: &page)
-      if !hasRows || report.errors.otherWork.unread > 0, let work = errors.work {
+      let addsToFaults = Self.doesWorkAdd(to: faults, report.errors)
+      if !hasRows && addsToFaults || report.errors.otherWork.unread > 0, let work = errors.work {
         page.remark("read", .faint, work)
       }
       if let novelty = report.novelty {

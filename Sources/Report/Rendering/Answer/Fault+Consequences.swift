@@ -1,0 +1,48 @@
+import Diagnosis
+import Findings
+import ReportModel
+
+/// Tells the errors that only repeat a fault from those that add something to it.
+extension Fault {
+  /// The records after an exception in which a supervisor reports the end of its process.
+  private static let maxRecordsAfterException = 6
+  /// A shorter message may stand in another one by chance.
+  private static let minSharedLetters = 12
+
+  /// Whether an error is a copy, a fragment or a consequence of those that the fault quotes.
+  ///
+  /// A short report counts such an error, and `logtriage errors` lists it.
+  func accounts(for entry: ErrorList.Entry) -> Bool {
+    if isPassedOn(entry) { return true }
+    return errors.contains { quoted in
+      guard !quoted.isWarning, services.contains(entry.service) else { return false }
+      return Self.isCopy(entry, of: quoted) || Self.isAftermath(entry, of: quoted)
+    }
+  }
+
+  /// Whether it is a failed response that the size of the incident counts, or that a client got.
+  private func isPassedOn(_ entry: ErrorList.Entry) -> Bool {
+    guard let countedService, services.contains(entry.service) else { return false }
+    guard entry.status == .current, entry.responseStatus != nil else { return false }
+    return entry.service == countedService || entry.service != root
+  }
+
+  /// Whether it is the same error in another service, or its bare message.
+  private static func isCopy(_ entry: ErrorList.Entry, of quoted: ErrorList.Entry) -> Bool {
+    guard entry.code == nil || entry.code?.location == quoted.code?.location else { return false }
+    if entry.id != nil, entry.id == quoted.id { return true }
+    let message = entry.error.text
+    return message.count >= minSharedLetters && quoted.error.text.contains(message)
+  }
+
+  /// Whether it is a plain line that has followed the exception each time.
+  private static func isAftermath(_ entry: ErrorList.Entry, of quoted: ErrorList.Entry) -> Bool {
+    guard entry.service == quoted.service, quoted.error.type != nil else { return false }
+    guard entry.id != nil, entry.error.type == nil, entry.code == nil else { return false }
+    // A service that goes on serving may log anything next.
+    guard quoted.work.isEmpty, entry.extent.count <= quoted.extent.count else { return false }
+    let near = 1...maxRecordsAfterException
+    return near.contains(entry.extent.first.record - quoted.extent.first.record)
+      && near.contains(entry.extent.last.record - quoted.extent.last.record)
+  }
+}
