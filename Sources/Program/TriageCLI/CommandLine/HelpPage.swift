@@ -73,7 +73,8 @@ extension HelpPage {
       Steps of Weaviate repairs; logtriage fix chooses them and their order:
       \(rows(steps))
       """
-    let rest = ofAll ? groups : "Run logtriage help all for the others, such as mcp for coding assistants."
+    let rest =
+      ofAll ? groups : "Run logtriage help all for the others, such as mcp for coding assistants."
     return """
       logtriage: find what is broken in a Docker stack, why, and how to fix it
 
