@@ -31,6 +31,8 @@ public struct Analyzer: Sendable {
     public var projectFolder: String?
     /// Whether the HTML holds the log lines around each outage, for which the logs are read twice.
     public var includesLogLines: Bool = false
+    /// Whether Markdown and HTML quote the project's files that the error leads to.
+    public var includesExcerpts: Bool = false
 
     /// The default options.
     public init() {}
@@ -120,10 +122,12 @@ public struct Analyzer: Sendable {
       redaction.learn(from: reading)
       let report = redaction.redacted(reading.outcome.report)
       let outages = HTMLRenderer.outages(of: report)
+      let hasExcerpts = options.includesExcerpts && report.hasErrors
       return .success(
         Report(
           report,
           lines: options.includesLogLines ? redaction.addingLines(to: outages, from: reading) : nil,
+          briefing: hasExcerpts ? redaction.redacted(reading.briefing()) : nil,
           problems: redaction.redacted(lines: reading.outcome.problems),
           warnings: redaction.redacted(lines: knowledge.problems + reading.outcome.notices)))
     } catch .cancelled {

@@ -1,5 +1,6 @@
 import Basics
 import Diagnosis
+import Findings
 import Rendering
 import ReportModel
 
@@ -63,10 +64,15 @@ public struct Report: Sendable {
   public let warnings: [String]
   private let model: TriageReport
   private let lines: [OutageLines]?
+  private let briefing: Briefing?
 
-  init(_ model: TriageReport, lines: [OutageLines]?, problems: [String], warnings: [String]) {
+  init(
+    _ model: TriageReport, lines: [OutageLines]?, briefing: Briefing?, problems: [String],
+    warnings: [String]
+  ) {
     self.model = model
     self.lines = lines
+    self.briefing = briefing
     self.problems = problems
     self.warnings = warnings
   }
@@ -100,9 +106,9 @@ public struct Report: Sendable {
   public func text(_ format: Format) -> String {
     switch format {
     case .terminal(let columns): TerminalRenderer(columns: max(40, columns)).render(model)
-    case .markdown: MarkdownRenderer().render(model)
+    case .markdown: MarkdownRenderer().render(model, briefing)
     case .json: JSONRenderer().render(model)
-    case .html: HTMLRenderer().render(model, lines: lines)
+    case .html: HTMLRenderer().render(model, lines: lines, briefing)
     case .sarif: SARIFRenderer().render(model)
     case .junit: JUnitRenderer().render(model)
     }

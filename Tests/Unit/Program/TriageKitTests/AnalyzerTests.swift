@@ -33,6 +33,15 @@ import TriageKit
     #expect(report.text(.html).contains("<div data-level") == isRequested)
   }
 
+  @Test(arguments: [true, false])
+  func aTicketHasExcerptsOnRequest(isRequested: Bool) async throws {
+    var options = Analyzer.Options()
+    options.includesExcerpts = isRequested
+    let report = try await Self.analyzer.get().analyze(
+      Self.sample("broken-build"), options: options)
+    #expect(report.text(.markdown).contains("builds the image") == isRequested)
+  }
+
   @Test func secretsAreHiddenUnlessAskedFor() async throws {
     let paths = Self.sample("postgres-wrong-password")
     var options = Analyzer.Options()
