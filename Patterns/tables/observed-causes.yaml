@@ -18,6 +18,8 @@
   summary: A step of a Dockerfile failed, or the build lacks its files
 - id: compose/not-recreated
   summary: The files were edited, and the container still has the old settings
+- id: compose/data-mount-added
+  summary: A server was recreated with a new mount on its data folder, so it may have started empty
 - id: compose/image-outdated
   summary: A container runs an image that is older than its source files
 - id: compose/orphan

@@ -14,6 +14,7 @@ package enum ComposeState: String, ObservedCause {
   case nameTaken = "compose/name-taken"
   case buildFailed = "compose/build-failed"
   case notRecreated = "compose/not-recreated"
+  case dataMountAdded = "compose/data-mount-added"
   case imageOutdated = "compose/image-outdated"
   case orphan = "compose/orphan"
   case jobFailed = "compose/job-failed"

@@ -42,6 +42,8 @@ extension TriageConclusion {
       diagnosis.entries[index].score.facts += OperatingCauses(stack: observed).facts(on: cause)
     }
     diagnosis.risks += assessed.ignoredSettings
+    let mounts = AddedDataMounts.risks(of: base.stack.services, after: observed.difference)
+    diagnosis.risks.insert(contentsOf: mounts, at: 0)
     DataRisks(stack, base).add(to: &diagnosis)
     let decisive = Self.decisive(assessed, for: diagnosis)
     var explained = ExplainedStack(
