@@ -38,7 +38,7 @@ struct Answer {
     let rest = sentence == assessment.sentence ? [] : assessment.caveats
     let subject = UnnamedLog(in: report)
     faults = selected.map { subject.named(in: $0) }
-    headline = subject.named(in: sentence)
+    headline = faults.first?.headline ?? subject.named(in: sentence)
     caveats = ([report.selection?.sentence].compactMap { $0 } + rest + report.notes).distinct()
     remarks = (selected.isEmpty ? Self.withoutFault(report) : Self.beside(selected, report)).map {
       Remark(label: $0.label, text: subject.named(in: $0.text), command: $0.command)

@@ -27,14 +27,17 @@ package struct ErrorTable {
 
   /// Writes the first rows that neither a fault nor a past outage quotes, and counts the rest.
   ///
+  /// It only counts the errors in `ended`, and those that repeat a fault.
+  ///
   /// - Returns: Whether there are any.
   func write(
-    besides faults: [Fault], past: [Evidence], command: String, on page: inout TerminalPage
+    besides faults: [Fault], past: [Evidence], ended: [ErrorList.Entry], command: String,
+    on page: inout TerminalPage
   ) -> Bool {
     let shown = faults.flatMap(\.errors) + past.compactMap(list.entries.stating)
     let others = list.entries.filter { entry in !shown.contains(entry) }
     let byRepetition = Dictionary(grouping: others) { entry in
-      faults.contains { fault in fault.accounts(for: entry) }
+      ended.contains(entry) || faults.contains { fault in fault.accounts(for: entry) }
     }
     let all = Self.folded(byRepetition[false] ?? [])
     // Beside a fault or a story, the rows must not push the answer off the screen.

@@ -70,7 +70,7 @@ package struct TerminalRenderer: Sendable {
       let faults = Array(story.answer.faults.prefix(TerminalAnswer.maxFaults))
       let past = faults.isEmpty ? story.story.periods.compactMap(\.line?.evidence) : []
       let hasErrors = errors.write(
-        besides: faults, past: past,
+        besides: faults, past: past, ended: faults.isEmpty ? [] : story.errorsOfPastIncidents,
         command: command("errors", report.selection.map(ViewOptions.of) ?? []), on: &page)
       let hasRows = story.writeActivity(belowErrors: hasErrors, on: &page)
       answer.writeRemarks(on: &page)

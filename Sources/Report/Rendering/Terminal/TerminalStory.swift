@@ -14,6 +14,18 @@ struct TerminalStory {
     story = Story(report, faults: answer.faults)
   }
 
+  /// The errors that came last in an incident that is over.
+  var errorsOfPastIncidents: [ErrorList.Entry] {
+    let past = story.incidents.filter { event in event.kind == .past && event.gravity.rank > 0 }
+    return report.errors.entries.filter { entry in
+      guard entry.status != .current, let time = entry.extent.last.time else { return false }
+      return past.contains { event in
+        guard event.incident.services.contains(entry.service) else { return false }
+        return event.outage?.overlaps(time, time, within: 1) == true
+      }
+    }
+  }
+
   /// A screen has room for so many outages.
   private static let maxEvents = 6
 
