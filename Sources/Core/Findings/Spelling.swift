@@ -63,7 +63,13 @@ package enum Spelling {
   /// A third of the letters may differ, three at most: `allkey-lru` gives `allkeys-lru`.
   package static func nearest(_ name: String, in candidates: [String]) -> String? {
     let limit = max(1, min(3, name.utf8.count / 3))
-    let ranked = candidates.prefix(maxCandidates).filter { $0 != name }
+    let length = min(name.utf8.count, maxNameLength)
+    // The distance is at least the difference in length, which is cheaper to know.
+    let possible = candidates.prefix(maxCandidates).filter { candidate in
+      candidate != name && abs(min(candidate.utf8.count, maxNameLength) - length) <= limit
+    }
+    let ranked =
+      possible
       .map { (distance: distance(name.lowercased(), $0.lowercased()), name: $0) }
       .sorted { ($0.distance, $0.name) < ($1.distance, $1.name) }
     guard let best = ranked.first, best.distance <= limit else { return nil }

@@ -145,7 +145,7 @@ struct RootSearch {
   /// The incidents in order: by harm, then by reach, severity and recency.
   var incidents: [Incident] {
     let groups = Dictionary(grouping: ordered) { root(of: $0.name) }
-    return roots.map { root in
+    let ranked = roots.map { root in
       let group = groups[root.name] ?? []
       let affected = group.filter { $0.name != root.name && links[$0.name]?.role != .witness }
       var incident = Incident(
@@ -165,6 +165,7 @@ struct RootSearch {
         incident: withPeriod(incident),
         rank: (harm, affected.isEmpty ? 0 : 1, severity, isDoubtfulButRaised ? 1 : 0, onset)
       )
-    }.sorted { $0.rank > $1.rank }.map(\.incident)
+    }
+    return ranked.sorted { first, second in first.rank > second.rank }.map(\.incident)
   }
 }
