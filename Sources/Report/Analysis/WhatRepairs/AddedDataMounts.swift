@@ -10,11 +10,11 @@ import StackModel
 ///
 /// Such a server starts empty and logs no error, so nothing else would tell of the loss.
 enum AddedDataMounts {
-  static func risks(of services: [DeployedService], after difference: Difference) -> [Risk] {
+  static func risks(in stack: Deployment, after difference: Difference) -> [Risk] {
     let deployed = difference.changes.filter { change in
       change.isOwn != true && change.shown.workedUntil != nil
     }
-    return services.compactMap { service -> Risk? in
+    return stack.services.compactMap { service -> Risk? in
       guard let folder = service.dataFolder, let mount = service.inspection?.mount(holding: folder),
         !mount.isAnonymous
       else { return nil }

@@ -42,7 +42,7 @@ extension TriageConclusion {
       diagnosis.entries[index].score.facts += OperatingCauses(stack: observed).facts(on: cause)
     }
     diagnosis.risks += assessed.ignoredSettings
-    let mounts = AddedDataMounts.risks(of: base.stack.services, after: observed.difference)
+    let mounts = AddedDataMounts.risks(in: base.stack, after: observed.difference)
     diagnosis.risks.insert(contentsOf: mounts, at: 0)
     DataRisks(stack, base).add(to: &diagnosis)
     let decisive = Self.decisive(assessed, for: diagnosis)
