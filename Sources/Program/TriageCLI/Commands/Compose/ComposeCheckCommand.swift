@@ -34,7 +34,9 @@ struct ComposeCheckCommand: Command {
     let (project, readFile) = ComposeFiles(files).project(
       environmentFiles: words.all("--env-file"), commandContext)
     let mounted = EditableFiles(project: project, folder: ComposeFiles(files).folder + ".").all
-    var input = InputFiles(paths: mounted.map(\.path), isComplete: true, readFile: readFile)
+    // A file is listed once for each service that mounts it.
+    let paths = mounted.map(\.path).distinct()
+    var input = InputFiles(paths: paths, isComplete: true, readFile: readFile)
     input.addListing(of: project, in: ComposeFiles(files).folder + ".")
     let findings = CheckList.all.findings(in: Stack(project, files: input)).all
     let output =
