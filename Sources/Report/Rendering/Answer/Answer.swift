@@ -25,6 +25,8 @@ struct Answer {
   let headline: String
   /// What limits the verdict, such as a filter or damaged input.
   let caveats: [String]
+  /// The caveat that says which lines a filter has left out.
+  let filterCaveat: String?
   let remarks: [Remark]
 
   /// How many notes and risks are listed before the rest is counted.
@@ -39,7 +41,8 @@ struct Answer {
     let subject = UnnamedLog(in: report)
     faults = selected.map { subject.named(in: $0) }
     headline = faults.first?.headline ?? subject.named(in: sentence)
-    caveats = ([report.selection?.sentence].compactMap { $0 } + rest + report.notes).distinct()
+    filterCaveat = report.selection?.sentence
+    caveats = ([filterCaveat].compactMap { $0 } + rest + report.notes).distinct()
     remarks = (selected.isEmpty ? Self.withoutFault(report) : Self.beside(selected, report)).map {
       Remark(label: $0.label, text: subject.named(in: $0.text), command: $0.command)
     }

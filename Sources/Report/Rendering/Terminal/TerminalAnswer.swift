@@ -17,8 +17,9 @@ struct TerminalAnswer {
   /// Writes the verdict and the faults.
   func write(on page: inout TerminalPage) {
     headline(answer.headline, id: answer.faults.first?.cause?.id, on: &page)
-    // Without a fault, what limits the verdict is the most important thing to read.
-    if answer.faults.isEmpty { writeCaveats(on: &page) }
+    for caveat in answer.caveats where limitsVerdict(caveat) {
+      page.remark("note", .caution, caveat)
+    }
     for (index, fault) in answer.faults.prefix(Self.maxFaults).enumerated() {
       if index > 0 {
         page.blank()
@@ -43,12 +44,15 @@ struct TerminalAnswer {
     page.remark(fault.remedy == nil ? "next" : "help", .note, text)
   }
 
-  private func writeCaveats(on page: inout TerminalPage) {
-    for caveat in answer.caveats { page.remark("note", .caution, caveat) }
+  /// Whether a caveat follows the verdict at once; the others must not delay a fault's evidence.
+  private func limitsVerdict(_ caveat: String) -> Bool {
+    answer.faults.isEmpty || caveat == answer.filterCaveat
   }
 
   func writeRemarks(on page: inout TerminalPage) {
-    if !answer.faults.isEmpty { writeCaveats(on: &page) }
+    for caveat in answer.caveats where !limitsVerdict(caveat) {
+      page.remark("note", .caution, caveat)
+    }
     for remark in answer.remarks {
       page.remark(remark.label.rawValue, remark.label == .risk ? .caution : .note, remark.text)
       page.verbatim(remark.command ?? "", indent: 7) { _ in .note }
