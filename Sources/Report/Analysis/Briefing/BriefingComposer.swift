@@ -29,6 +29,7 @@ private struct BriefingComposer {
   private static let function = 25
   private static let page = 120
   private static let maxRequestedFiles = 8
+  private static let maxImports = 4
   private static let maxNames = 40
 
   init(_ search: ErrorSearch) {
@@ -87,7 +88,8 @@ private struct BriefingComposer {
       names(in: [setup.context].compactMap(\.self) + best.map(\.file).map(ImagePath.parent)),
       excerpts(at: best, count: Self.page),
       excerpts(at: named.dropFirst().prefix(10), count: 2 * Self.function),
-      excerpts(at: used.prefix(2), count: Self.page), log(of: first, .log),
+      excerpts(at: used.prefix(2), count: Self.page), imports(of: first.positions + handler),
+      log(of: first, .log),
       composeFiles,
     ]
     return Array(ranks.joined())
@@ -127,6 +129,14 @@ private struct BriefingComposer {
       return quoting.excerpt(
         .lead, of: lead.file, lines: Array((line - 2)..<(line + max(count, Self.function))),
         lead.reason)
+    }
+  }
+
+  /// The start of each file that the failing code imports.
+  private func imports(of code: [Lead]) -> [Excerpt] {
+    guard let file = code.first?.file else { return [] }
+    return sources.files(importedBy: file).prefix(Self.maxImports).map { path in
+      quoting.excerpt(.lead, of: path, count: 2 * Self.function, "the failing code imports it")
     }
   }
 

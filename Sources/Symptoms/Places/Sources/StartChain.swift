@@ -41,8 +41,9 @@ package struct StartChain {
     }
   }
 
-  /// A path, the source of a compiled file, or a module of Python such as `shop.main:app`.
+  /// A path, a Makefile, the source of a compiled file, or a module of Python such as `shop.main:app`.
   private func file(startedBy word: String) -> String? {
+    if word == "make" { return ownFile(at: "Makefile") }
     guard word.contains(where: "./:".contains) else { return nil }
     let module = word.prefix { character in character != ":" }.replacing(".", with: "/")
     let stem = word.hasSuffix(".js") ? String(word.dropLast(3)) : word
