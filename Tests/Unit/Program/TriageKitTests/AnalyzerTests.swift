@@ -39,7 +39,7 @@ import TriageKit
     options.includesExcerpts = isRequested
     let report = try await Self.analyzer.get().analyze(
       Self.sample("broken-build"), options: options)
-    #expect(report.text(.markdown).contains("builds the image") == isRequested)
+    #expect(report.text(.markdown).contains("The output of the failed build step") == isRequested)
   }
 
   @Test func secretsAreHiddenUnlessAskedFor() async throws {

@@ -155,14 +155,14 @@ extension TriageReport {
     #expect(text.contains("danger: Keep the volume."))
   }
 
-  @Test func aNoteStandsBesideTheVerdict() {
+  @Test func aNoteFollowsTheEvidenceAndTheFix() {
     let lines = Self.text { $0.notes = ["db.log is damaged"] }.split(separator: "\n")
-    #expect(lines[1] == "note: db.log is damaged")
+    #expect(lines.last == "note: db.log is damaged")
   }
 
-  @Test func theRestOfTheSummaryStandsBesideTheVerdict() {
+  @Test func theRestOfTheSummaryIsANote() {
     let text = Self.text { $0.assessment.caveats = ["The API of db refused access."] }
-    #expect(text.split(separator: "\n")[1] == "note: The API of db refused access.")
+    #expect(text.contains("\nnote: The API of db refused access.\n"))
     #expect(!Self.text().contains("note: "))
   }
 

@@ -40,7 +40,7 @@ import Testing
       ("a-1  | plain\n", "a-1  | \na-1  |   indented\n"),
       (
         "a-1  | Traceback (most recent call last):\na-1  |   File \"a\"\na-1  | E: x\n",
-        "a-1  | next\n"
+        "a-1  | GET /next\n"
       ),
       ("a-1  | TypeError: x\na-1  | {\"a\":1}\n", "a-1  | next\n"),
       ("a-1  | \(header)x\n", "a-1  | \(header)y\na-1  |   behind it\n"),
@@ -62,6 +62,7 @@ import Testing
       ),
       ("a-1  | Traceback (most recent call last):\n", "b-1  | x\na-1  | ValueError: x\n"),
       ("a-1  | TypeError: x\n", "a-1  | whatever\n"),
+      ("a-1  | Traceback (most recent call last):\na-1  | E: x\n", "a-1  | more of it\n"),
       ("a-1  | TypeError: x\na-1  | {\"a\":1}\n", "a-1  |   at f (x.js:1)\n"),
       ("a-1  | TypeError: x\na-1  | held\n", "a-1  |     at f (x.js:1)\n"),
       ("a-1  | TypeError: x\n", "a-1  | \na-1  |     at f (x.js:1)\n"),
