@@ -14,9 +14,10 @@ struct TerminalStory {
     story = Story(report, faults: answer.faults)
   }
 
-  /// The errors that came last in an incident that is over.
+  /// The errors that came last in an incident or an interruption that is over.
   var errorsOfPastIncidents: [ErrorList.Entry] {
-    let past = story.incidents.filter { event in event.kind == .past && event.gravity.rank > 0 }
+    var past = story.incidents.filter { event in event.kind == .past && event.gravity.rank > 0 }
+    past += story.interruptions
     return report.errors.entries.filter { entry in
       guard entry.status != .current, let time = entry.extent.last.time else { return false }
       return past.contains { event in
