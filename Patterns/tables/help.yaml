@@ -598,7 +598,8 @@
   discussion:
     - >-
       When logtriage sees a service work, it keeps its compose, env and small mounted files, with
-      their secrets, to show and revert a later change; LOGTRIAGE_NO_REMEMBER=1 switches this off.
+      their secrets, to show and revert a later change. It also keeps the redacted evidence of
+      incidents for 30 days. LOGTRIAGE_NO_REMEMBER=1 switches both off.
       A repair keeps copies for --undo, and the files that it saves from a container. PROJECT is a
       name or a folder; without it, all projects are meant.
   examples:
