@@ -183,18 +183,6 @@ package final class ChildProcess {
     return try FileDescriptor { fcntl(file.number, F_DUPFD_CLOEXEC, 4) }
   }
 
-  /// Has the child enter a folder; Swift does not import this function of glibc.
-  private static func addChange(to folder: String, _ actions: UnsafeMutableRawPointer)
-    throws(SystemError)
-  {
-    typealias Function = @convention(c) (UnsafeMutableRawPointer, UnsafePointer<CChar>) -> Int32
-    guard let symbol = dlsym(dlopen(nil, RTLD_LAZY), "posix_spawn_file_actions_addchdir_np") else {
-      throw SystemError(code: ENOSYS)
-    }
-    let code = unsafeBitCast(symbol, to: Function.self)(actions, folder)
-    guard code == 0 else { throw SystemError(code: code) }
-  }
-
   /// Starts a program with `streams` as its descriptors from 0 on; nil stands for `/dev/null`.
   private static func spawn(
     _ command: [String], _ environment: [String: String], _ streams: [FileDescriptor?],
@@ -215,7 +203,10 @@ package final class ChildProcess {
         posix_spawn_file_actions_addopen(&actions, number, "/dev/null", O_RDWR, 0)
       }
     }
-    if let folder { try addChange(to: folder, &actions) }
+    if let folder {
+      let code = addChangeOfDirectory(&actions, folder)
+      guard code == 0 else { throw SystemError(code: code) }
+    }
     let settings = environment.map { "\($0.key)=\($0.value)" }.sorted()
     let arguments: [UnsafeMutablePointer<CChar>?] = command.map { strdup($0) } + [nil]
     let variables: [UnsafeMutablePointer<CChar>?] = settings.map { strdup($0) } + [nil]
@@ -228,3 +219,9 @@ package final class ChildProcess {
     return process
   }
 }
+
+// Swift does not import this function of glibc. The linker has to find it, since `dlsym` finds
+// nothing in the static program of a release.
+@_silgen_name("posix_spawn_file_actions_addchdir_np")
+private func addChangeOfDirectory(_ actions: UnsafeMutableRawPointer, _ path: UnsafePointer<CChar>)
+  -> Int32
