@@ -145,7 +145,7 @@ let package = Package(
       "Stack/FileMismatches",
       [
         "Basics", "Builds", "BuiltInPatterns", "ComposeFile", "Docker", "Findings", "Matching",
-        "Redaction", "StackModel", "YAML",
+        "Redaction", "Rules", "StackModel", "YAML",
       ]),
     module(
       "Stack/ComposeChecks",

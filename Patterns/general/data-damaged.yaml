@@ -37,7 +37,6 @@ rules:
       - 'File is not a zip file'
       - 'zip END header not found'
       - 'Invalid or corrupt jarfile {path}'
-      - 'not in gzip format'
       - 'Error while deserializing header'
       - 'PytorchStreamReader failed reading zip archive'
       - 'Protobuf parsing failed'

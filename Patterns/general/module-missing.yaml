@@ -11,15 +11,12 @@ rules:
       - 'ImportError: cannot import name ''{name}'' from ''{module}'' ({path})'
       - 'ImportError: libGL.so.1: cannot open shared object file: No such file or directory'
       - 'Error loading psycopg2 or psycopg module'
-      - 'Cannot find package ''{name}'' imported from {path}'
       - 'Error: Could not find or load main class {name}'
       - 'no {name} in java.library.path: {}'
       - '{}: error while loading shared libraries: {lib}: cannot open shared object file: No such file or directory'
       - 'Error loading shared library {lib}: {cause} (needed by {path})'
-      - 'Error relocating {path}: {symbol}: symbol not found'
       - '{}: symbol lookup error: {path}: undefined symbol: {symbol}'
       - 'Unable to load dynamic library ''{name}'''
-      - 'Class "{name}" not found'
       - 'Root composer.json requires PHP extension {ext} * but it is missing from your system.'
       - 'Composer detected issues in your platform:'
       - 'cannot load such file -- {name} (LoadError)'
@@ -28,7 +25,6 @@ rules:
       - 'Unable to load shared library ''{name}'' or one of its dependencies.'
       - 'You must install or update .NET to run this application.'
       - 'dlopen() "{path}" failed ({cause})'
-      - '{library}: cannot open shared object file: No such file or directory'
       - 'Failed to enable ''{name}'' extension'
       - 'Library not loaded: {name}'
       - 'module ''{name}'' not found'
@@ -36,7 +32,6 @@ rules:
       - 'There are no commands defined in the "{name}" namespace'
       - 'Module not installed'
       - 'The module {name} was not found'
-      - 'your Gemfile specified {version}'
       - 'Can''t locate {file} in @INC'
       - '[ERR_MODULE_NOT_FOUND]'
       - 'Module not found: {}Can''t resolve ''{name}'''
@@ -48,7 +43,6 @@ rules:
       - 'Cannot load driver class: {name}'
       - 'DistributionNotFound'
       - 'PackageNotFoundError'
-      - 'No matching distribution found for {name}'
       - 'numpy.dtype size changed'
       - 'DllNotFoundException'
       - 'Couldn''t find a valid ICU package'
@@ -58,14 +52,7 @@ rules:
       - 'sql: unknown driver "{name}"'
       - 'Executable doesn''t exist at {path}'
       - 'Could not find Chrom'
-      - 'Unable to locate package {name}'
       - 'no such module: {name}'
-  - class: module-missing
-    states: module
-    match: 'Cannot find module ''{name}'''
-  - class: module-missing
-    states: python-module
-    match: 'No module named {name:word}'
   - role: hint
     class: module-missing
     match:

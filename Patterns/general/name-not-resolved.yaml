@@ -35,7 +35,6 @@ rules:
       - 'nodename nor servname provided'
       - 'ERR_NAME_NOT_RESOLVED'
       - 'Cannot resolve host address: {host}'
-      - 'Temporary failure resolving ''{host}'''
       - 'unable to resolve host address'
       - 'Domain name not found'
       - 'name resolver error'

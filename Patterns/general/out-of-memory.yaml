@@ -5,7 +5,6 @@ rules:
     match:
       - 'Out of memory: Killed process {} ({name}) total-vm:{}kB'
       - 'Memory cgroup out of memory: Killed process {} ({name})'
-      - 'FATAL ERROR: {} Allocation failed - JavaScript heap out of memory'
       - 'There is insufficient memory for the Java Runtime Environment to continue.'
       - 'MemoryError'
       - 'Allowed memory size of {} bytes exhausted (tried to allocate {} bytes)'

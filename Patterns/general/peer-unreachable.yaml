@@ -11,7 +11,6 @@ rules:
       - 'other side closed'
       - 'Connection timed out'
       - 'No route to host'
-      - 'Network is unreachable'
       - 'dial tcp {ip}:{port}: i/o timeout'
       - '(Client.Timeout exceeded while awaiting headers)'
       - 'net/http: TLS handshake timeout'

@@ -23,7 +23,6 @@ rules:
       - 'key not found: "{VARIABLE}"'
       - 'could not fetch environment variable "{VARIABLE}" because it is not set'
       - 'Value cannot be null. (Parameter ''{name}'')'
-      - 'required variable {VARIABLE} is missing a value'
       - 'secretOrPrivateKey must have a value'
       - 'Environment variable not found: {VARIABLE}.'
       - 'no outputs found'

@@ -4,11 +4,9 @@ rules:
   - class: wrong-platform
     match:
       - 'SIGILL (0x4)'
-      - 'exec {path}: exec format error'
       - 'standard_init_linux.go:{}: exec user process caused: exec format error'
       - '{path}: cannot execute binary file: Exec format error'
       - 'The requested image''s platform ({a}) does not match the detected host platform ({b})'
-      - 'no matching manifest for {platform} in the manifest list entries'
       - 'CPU ISA level is lower than required'
       - 'version `GLIBC_{v}'' not found (required by {path})'
       - 'wrong ELF class: ELFCLASS32'

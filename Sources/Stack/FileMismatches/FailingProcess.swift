@@ -8,7 +8,7 @@ package import StackModel
 package struct FailingProcess {
   /// A package that a manifest of the service lists.
   package struct Dependency {
-    let name: String
+    package let name: String
     let manifest: String
     let line: Int
     let isForDevelopment: Bool
@@ -79,11 +79,6 @@ package struct FailingProcess {
     return all.first { dependency in !dependency.isForDevelopment } ?? all.first
   }
 
-  /// Whether its command starts a module, as `gunicorn main:app` does.
-  package func starts(module: String) -> Bool {
-    commands.contains { command in command.startModule(within: module) != nil }
-  }
-
   /// What the files say about a line of the container's log.
   package func mismatch(for line: Evidence) -> FileMismatch? {
     CommandMismatches(process: self).shellSyntax(loggedIn: line.text)
@@ -106,20 +101,22 @@ package struct FailingProcess {
   func mismatch(for error: StatedError, among errors: [StatedError] = []) -> FileMismatch? {
     if let mismatch = CommandMismatches(process: self).mismatch(for: error) { return mismatch }
     if error.kind == .setting { return SettingSpelling(process: self).mismatch(for: error) }
-    guard let image, let kind = error.kind else { return nil }
+    guard let image else { return nil }
     let paths = PathMismatches(process: self, image: image)
     let programs = ProgramMismatches(process: self, image: image)
     let scripts = ScriptMismatches(process: self, image: image)
     let users = UserMismatches(process: self, image: image)
-    switch kind {
+    switch error.kind {
     case .path, .program:
-      return programs.missingProgram(error.name, isSurelyProgram: kind == .program)
+      return programs.missingProgram(error.name, isSurelyProgram: error.kind == .program)
         ?? paths.missing(error.name) ?? programs.unknownProvider(of: error)
     case .module:
       return programs.missingModule(error.name) ?? programs.commandGivenToNode(error.name)
         ?? paths.missingModule(error.name)
     case .lockFile: return LockFileMismatches(process: self, image: image).mismatch(for: error)
-    case .pythonModule: return paths.missingPythonModule(error.name)
+    case .pythonModule:
+      guard dependency(named: error.name) == nil else { return nil }
+      return OwnModule(error.name, missedBy: self).mismatch
     case .library:
       return programs.missingSystemPackage(error.name) ?? programs.unknownProvider(of: error)
     case .lineEnds: return scripts.startScriptWithWindowsLineEnds
@@ -139,7 +136,7 @@ package struct FailingProcess {
         StepMismatches(step: step, image: image).mismatch(for: error, among: errors)
       }
     case .refusal, .group, .external, .target, .mountTarget, .buildFile, .argument, .setting,
-      .table, .network, .member, .attribute, .uninstalled:
+      .table, .network, .member, .attribute, .uninstalled, .unspecified:
       return nil
     }
   }

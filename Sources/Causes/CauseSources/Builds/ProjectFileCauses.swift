@@ -37,21 +37,15 @@ struct ProjectFileCauses: CauseSource {
   private func ofError(of service: String) -> Candidate? {
     let process = process(of: service)
     let refusal = EngineRefusal(of: service, in: stack.model)
-    return errors(of: service).firstResult { line in
+    // `MissingDependencies` tells a missing package from a missing module of the project.
+    let lines = stack.errorLines(of: service).filter { line in
+      StatedError(line)?.kind != .pythonModule
+    }
+    return lines.firstResult { line in
       (process.mismatch(for: line) ?? refusal?.mismatch(for: line)).map { mismatch in
         stack.candidate(of: mismatch, in: service, quoting: line)
       }
     }
-  }
-
-  /// The engine's error and the decisive line; other lines only if that one leaves the reason open.
-  private func errors(of service: String) -> [Evidence] {
-    let engineError = stack.container(of: service)?.state.error ?? ""
-    let ofEngine =
-      engineError.isEmpty
-      ? [] : [Evidence(source: stack.evidence.engine.inspections.source, text: engineError)]
-    guard let line = stack.decisive[service] else { return ofEngine }
-    return ofEngine + [line.evidence] + (line.failureClass?.mayLieInSource ?? true ? line.also : [])
   }
 
   private func ofEarlyExit(of service: String) -> Candidate? {
@@ -78,6 +72,16 @@ struct ProjectFileCauses: CauseSource {
 }
 
 extension ObservedStack {
+  /// The engine's error and the decisive line; other lines only if that one leaves the reason open.
+  func errorLines(of service: String) -> [Evidence] {
+    let engineError = container(of: service)?.state.error ?? ""
+    let ofEngine =
+      engineError.isEmpty
+      ? [] : [Evidence(source: evidence.engine.inspections.source, text: engineError)]
+    guard let line = decisive[service] else { return ofEngine }
+    return ofEngine + [line.evidence] + (line.failureClass?.mayLieInSource ?? true ? line.also : [])
+  }
+
   func dependencies(of service: String) -> [FailingProcess.Dependency] {
     evidence.dependencies(of: service, in: model)
   }

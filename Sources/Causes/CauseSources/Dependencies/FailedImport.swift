@@ -17,13 +17,14 @@ package struct FailedImport {
 
   init?(_ line: String) {
     guard let error = StatedError(Evidence(source: "", text: line)),
-      let ecosystem = Ecosystem.all.first(where: { known in known.name == error["ecosystem"] })
+      let ecosystem = Ecosystem.all.first(where: { known in known.name == error.ecosystem })
     else { return nil }
     self.ecosystem = ecosystem
-    member = error["member"]
+    member = error.member
     isWanted = error.kind == .uninstalled
     mayBeOwnMistake = error.kind == .attribute
-    guard let name = error["name"] else { return }
+    let name = error.name
+    guard !name.isEmpty else { return }
     guard name.trimmingPrefix("@").first?.isLetter == true, name.count < 200,
       name.allSatisfy({ $0.isAlphanumeric(or: "@/._-") })
     else { return nil }

@@ -13,45 +13,61 @@ struct MissingDependencies: CauseSource {
   let stack: ObservedStack
 
   func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    incidents.compactMap { incident in
-      guard let line = stack.decisive[incident.root], let failed = FailedImport(line.evidence.text),
-        incident.classes.contains(.moduleMissing) || stack.failing.contains(incident.root),
-        failed.member == nil || !stack.isOfPublishedImage(line)
-      else { return nil }
-      let all = (stack.workspace?.services[line.service]?.manifests ?? []).filter {
-        $0.ecosystem?.name == failed.ecosystem.name
-      }
-      let used = all.contains(where: \.isBuilt) ? all.filter(\.isBuilt) : all
-      let manifest = used.first { failed.entry(in: $0) != nil } ?? used.first
-      let mount = mount(holding: failed.ecosystem, of: manifest, in: line.service)
-      guard let fault = fault(of: failed, line, manifest, mount) else { return nil }
-      let advice = DependencyAdvice(
-        fault, module: failed.module ?? "the packages", mount: mount, of: line.service,
-        in: stack.known)
-      var candidate = Candidate(
-        .dependency, link: .named, fault.causeID, advice.title, service: line.service,
-        confidence: .likely, failureClass: .moduleMissing)
-      candidate.cause.objects = failed.module.map { [$0] } ?? line.objects
-      candidate.quote(line.evidence)
-      candidate.advise(advice.remedy)
-      if case .notListed(let path) = fault, mount == nil,
-        let edit = adding(failed, to: path, at: line)
-      {
-        candidate.repair = .corrected(edit, service: line.service)
-      }
-      return candidate
-    }
+    incidents.compactMap { incident in ofOwnModule(in: incident.root) ?? ofPackage(in: incident) }
   }
 
-  /// A package of that name would be a stranger's.
-  private func mayBeOwn(_ module: String, of service: String) -> Bool {
-    let files = stack.model.files.listing.files
-    // A program may import its own files from the top of its source folder.
-    return ["src", "app", "lib"].contains(module)
-      || FailingProcess(containerOf: service, in: stack.model).starts(module: module)
-      || files.contains { file in
-        file.hasSuffix(".py") && file.dropLast(3).split(separator: "/").contains(module[...])
+  /// The manifests that the build installs, or else all of the service.
+  private func manifests(of service: String, for ecosystem: String) -> [Manifest] {
+    let all = (stack.workspace?.services[service]?.manifests ?? []).filter { manifest in
+      manifest.ecosystem?.name == ecosystem
+    }
+    return all.contains(where: \.isBuilt) ? all.filter(\.isBuilt) : all
+  }
+
+  private func ownModule(_ name: String, of service: String) -> OwnModule {
+    OwnModule(name, missedBy: FailingProcess(containerOf: service, in: stack.model))
+  }
+
+  /// A Python module that no listed package provides, and that the project's files explain.
+  private func ofOwnModule(in service: String) -> Candidate? {
+    let errors = stack.errorLines(of: service).compactMap(StatedError.init)
+    let packages = stack.dependencies(of: service).map(\.name)
+    for error in errors where error.kind == .pythonModule {
+      if let failed = FailedImport(error.line.text), packages.contains(where: failed.isOf) {
+        continue
       }
+      guard let mismatch = ownModule(error.name, of: service).mismatch else { continue }
+      var candidate = stack.candidate(of: mismatch, in: service, quoting: error.line)
+      candidate.cause.incident = service
+      return candidate
+    }
+    return nil
+  }
+
+  private func ofPackage(in incident: IncidentSymptoms) -> Candidate? {
+    guard let line = stack.decisive[incident.root], let failed = FailedImport(line.evidence.text),
+      incident.classes.contains(.moduleMissing) || stack.failing.contains(incident.root),
+      failed.member == nil || !stack.isOfPublishedImage(line)
+    else { return nil }
+    let used = manifests(of: line.service, for: failed.ecosystem.name)
+    let manifest = used.first { failed.entry(in: $0) != nil } ?? used.first
+    let mount = mount(holding: failed.ecosystem, of: manifest, in: line.service)
+    guard let fault = fault(of: failed, line, manifest, mount) else { return nil }
+    let advice = DependencyAdvice(
+      fault, module: failed.module ?? "the packages", mount: mount, of: line.service,
+      in: stack.known)
+    var candidate = Candidate(
+      .dependency, link: .named, fault.causeID, advice.title, service: line.service,
+      confidence: .likely, failureClass: .moduleMissing)
+    candidate.cause.objects = failed.module.map { [$0] } ?? line.objects
+    candidate.quote(line.evidence)
+    candidate.advise(advice.remedy)
+    if case .notListed(let path) = fault, mount == nil,
+      let edit = adding(failed, to: path, at: line)
+    {
+      candidate.repair = .corrected(edit, service: line.service)
+    }
+    return candidate
   }
 
   /// The line for a plain list of packages, if the project's own code has the import.
@@ -107,7 +123,7 @@ struct MissingDependencies: CauseSource {
       if let own = known?.modules?.lazy.compactMap(failed.folder).first {
         return .ownModule(folder: own, searchPath: ecosystem[.searchPath].joined())
       }
-      return mayBeOwn(failed.module ?? "", of: line.service)
+      return ownModule(failed.module ?? "", of: line.service).isPossible
         ? nil : manifest.map { .notListed(in: $0.path) }
     }
     let place = manifest.path + (entry.map { ":\($0.line)" } ?? "")

@@ -1,5 +1,6 @@
 import Essentials
 import BuiltInPatterns
+import Findings
 import Platform
 
 /// The files of one folder of patterns.
@@ -26,6 +27,19 @@ package struct PatternFolder: Sendable {
     bytesLeft = isOfProject ? PatternFile.maxBytes : 64 << 20
     ruleFiles = Self.parsed(files.filter(\.hasRules))
     for file in files where !file.hasRules { add(file) }
+  }
+
+  /// The rules that have `states`, in their order; a signature goes before the first of its kind.
+  package var statingRules: [Rule] {
+    var rules = ruleFiles.flatMap(\.fileErrors)
+    for file in ruleFiles {
+      for signature in file.signatures {
+        guard let kind = signature.statement?.kind else { continue }
+        let first = rules.firstIndex { rule in rule.statement?.kind == kind }
+        rules.insert(signature, at: first ?? rules.endIndex)
+      }
+    }
+    return rules
   }
 
   /// Parses rule files on a few threads, since every run waits for them.

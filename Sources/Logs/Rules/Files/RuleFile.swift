@@ -10,6 +10,7 @@ package struct RuleFile: Sendable {
   /// The rules with an id, and those without.
   private(set) var signatures: [Rule] = []
   private(set) var messageRules: [Rule] = []
+  private(set) var fileErrors: [Rule] = []
   private(set) var formats: [LogFormat] = []
   private(set) var product: ProductFacts?
   /// The class whose general rules it holds, with the headline for them.
@@ -43,9 +44,10 @@ package struct RuleFile: Sendable {
       reader.read(root, id: file.id)
     }
     (signatures, messageRules, problems) = (reader.signatures, reader.messageRules, reader.problems)
+    fileErrors = reader.fileErrors
   }
 
-  package var rules: [Rule] { signatures + messageRules }
+  package var rules: [Rule] { signatures + messageRules + fileErrors }
 
   private mutating func readList(_ root: YAMLNode, _ reader: inout RuleReader, isWording: Bool) {
     reader.checkKeys(root, Self.keys, of: "a file of rules", tolerating: RuleReader.formerKeys)

@@ -20,6 +20,7 @@ struct RuleReader {
   var product = ""
   private(set) var signatures: [Rule] = []
   private(set) var messageRules: [Rule] = []
+  private(set) var fileErrors: [Rule] = []
   private(set) var problems: [PatternProblem] = []
 
   /// The minimum length of a signature's longest literal; a shorter one occurs in too many lines.
@@ -43,7 +44,8 @@ struct RuleReader {
     guard node.isMapping else {
       return report(node.line, "expected a rule with keys, such as match")
     }
-    var rule = newRule(id == nil ? .failure : .signature, at: node.line)
+    let roleWithoutID: Rule.Role = node["states"] == nil ? .failure : .fileError
+    var rule = newRule(id == nil ? roleWithoutID : .signature, at: node.line)
     if let id { (rule.id, rule.product) = (id, String(id.prefix { $0 != "/" })) }
     var seen: [Key] = []
     for entry in node.entries {
@@ -74,7 +76,11 @@ struct RuleReader {
 
   mutating func add(_ rule: consuming Rule) {
     guard !rule.match.isEmpty else { return }
-    if rule.role == .signature { signatures.append(rule) } else { messageRules.append(rule) }
+    switch rule.role {
+    case .signature: signatures.append(rule)
+    case .fileError: fileErrors.append(rule)
+    default: messageRules.append(rule)
+    }
   }
 
   // MARK: Keys of all rules
@@ -87,8 +93,7 @@ struct RuleReader {
     case .title: rule.title = title(node)
     case .meaning: rule.meaning = sentence(node, "meaning", "what went wrong")
     case .fix: rule.fix = sentence(node, "fix", "what to do")
-    // `StatedError` reads this key of the built-in rules.
-    case .states: break
+    case .states: rule.statement = statement(node)
     case .usualFix: rule.isFixUsual = flag(node, key.rawValue)
     case .raises: rule.raises = text(node, "raises")
     case .mode:
@@ -111,11 +116,11 @@ struct RuleReader {
     return true
   }
 
-  /// An item of a signature's `match` may be a rule itself, whose templates then count for both.
+  /// An item of an exact rule's `match` may be a rule itself, whose templates then count for both.
   private mutating func readMatch(_ node: YAMLNode, into rule: inout Rule) {
     for item in node.items.isEmpty ? [node] : node.items {
       var templates = item
-      if rule.role == .signature, let inner = item["match"] {
+      if rule.role.isExact, let inner = item["match"] {
         read(item, id: nil)
         templates = inner
       }
@@ -124,8 +129,8 @@ struct RuleReader {
   }
 
   mutating func addTemplate(_ text: String, at line: Int, to rule: inout Rule) {
-    let isLoose = rule.role != .signature
-    let minLiteral = isLoose ? 1 : Self.minLiteralLength
+    let isLoose = !rule.role.isExact
+    let minLiteral = rule.role == .signature ? Self.minLiteralLength : 1
     guard let template = template(text, "match", line, minLiteral, isLoose: isLoose) else { return }
     rule.match.append(template)
     rule.matchLines.append(line)
@@ -142,13 +147,16 @@ struct RuleReader {
     case .object: rule.object = text(node, "object")
     case .anyProgram: rule.isGeneral = flag(node, key.rawValue) || product.isEmpty
     case .role:
-      let roles = Rule.Role.allCases.filter { $0 != .signature }
+      let roles = Rule.Role.allCases.filter { role in !role.isExact }
       rule.role = choice(node, "role", of: roles) ?? .failure
     default: report(node.line, "\(key.rawValue): allowed only in a rule with an id")
     }
   }
 
   private mutating func completeRole(_ rule: inout Rule) -> Bool {
+    if rule.role == .fileError, rule.failureClass != nil {
+      report(rule.line, "class: beside states, it belongs to an item of match")
+    }
     guard rule.role == .failure || rule.role == .hint else { return true }
     if rule.failureClass == nil {
       report(rule.line, "class is missing; a rule with an id needs none")
@@ -324,7 +332,7 @@ struct RuleReader {
     return text
   }
 
-  private mutating func flag(_ node: YAMLNode, _ key: String) -> Bool {
+  mutating func flag(_ node: YAMLNode, _ key: String) -> Bool {
     if node.text != "true", node.text != "false" { report(node.line, "\(key): true or false") }
     return node.text == "true"
   }

@@ -24,6 +24,11 @@ package struct Rule: Sendable {
     case givenUp = "given-up"
     /// Names a port that programs open whether they work or not: `metrics`.
     case sidePort = "side-port"
+    /// An error that is compared with the project's files: the rule has `states`, and no id.
+    case fileError = "file-error"
+
+    /// Whether its templates match exactly, since their values are used as they stand.
+    var isExact: Bool { self == .signature || self == .fileError }
   }
 
   /// Which text of a record the templates of a signature are searched in.
@@ -76,7 +81,7 @@ package struct Rule: Sendable {
   package var product = ""
   /// Whether it holds for any program, and not only for its product.
   package var isGeneral = false
-  /// Exact templates for a signature, and loose ones for any other role.
+  /// Exact templates for a signature or a file error, and loose ones for any other role.
   package var match: [Template] = []
   /// The 1-based line of each template of `match`.
   var matchLines: [Int] = []
@@ -95,6 +100,7 @@ package struct Rule: Sendable {
   package var raises: String?
   /// The change of mode that the program demands for the object, as chmod takes it: `go-rwx`.
   package var mode: String?
+  package var statement: RuleStatement?
   package var source = ""
   package var matchExamples: [Example] = []
   package var noMatchExamples: [Example] = []

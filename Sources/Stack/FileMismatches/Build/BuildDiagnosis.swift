@@ -47,6 +47,6 @@ package struct BuildDiagnosis {
           file: quoted.source, line: line, text: quoted.text, marked: "", note: "", isWrong: true)
       ]
     }
-    correction = mismatch?.correction ?? errors.first?["advice"].map(FileCorrection.init)
+    correction = mismatch?.correction ?? errors.first?.fix.map(FileCorrection.init)
   }
 }

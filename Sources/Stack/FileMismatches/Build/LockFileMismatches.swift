@@ -53,7 +53,7 @@ struct LockFileMismatches {
       let lock = LockFile(manifest.folderPrefix + error.name)
     else { return paths.missing(error.name) }
     guard image.build.listing.presence(of: lock.path).exists else { return absent(lock) }
-    guard error["stale"] != nil else { return paths.missing(error.name) }
+    guard error.isStale else { return paths.missing(error.name) }
     var mismatch = FileMismatch(
       .file, "the lock file \(lock.path) does not fit \(manifest)", at: process.command?.place())
     mismatch.correction = lock.correction

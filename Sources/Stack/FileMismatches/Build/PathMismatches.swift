@@ -51,19 +51,6 @@ struct PathMismatches {
     return paths.firstResult(reason) ?? paths.firstResult(misspeltImport) ?? unexplained(path)
   }
 
-  /// The module of `uvicorn main:app` in another folder, or an own module that is not in the image.
-  func missingPythonModule(_ name: String) -> FileMismatch? {
-    guard name.isPlainName, let folder = process.workingFolder,
-      process.dependency(named: name) == nil,
-      let stem = ImagePath.absolute(name.replacing(".", with: "/"), in: folder),
-      case let files = visibleFiles,
-      !files.keys.contains(where: { file in file == stem + ".py" || file.isWithin(stem) })
-    else { return nil }
-    return [stem + ".py", stem].firstResult { path in hiddenByMount(path) ?? ignored(path) }
-      ?? process.commands.firstResult { command in startModule(name, of: command, in: folder) }
-      ?? notCopied(stem + ".py") ?? notCopied(stem) ?? unknownStartModule(name, in: folder)
-  }
-
   private func reason(forMissing path: String) -> FileMismatch? {
     [hiddenByMount, ignored, copiedLater, elsewhere, inOtherStage, notCopied, misspelt].firstResult
     { check in check(path) }
@@ -81,7 +68,7 @@ struct PathMismatches {
 
   // MARK: The image has it
 
-  private func hiddenByMount(_ path: String) -> FileMismatch? {
+  func hiddenByMount(_ path: String) -> FileMismatch? {
     guard let mount = process.service?.mount(holding: path), let source = mount.projectSource,
       let inner = ImagePath.remainder(of: path, below: mount.target),
       build.listing.presence(of: ImagePath.joined(source, inner)) == .absent,
@@ -111,7 +98,7 @@ struct PathMismatches {
     }
   }
 
-  private func namesakes(of path: String) -> [String] {
+  func namesakes(of path: String) -> [String] {
     let ending = "/" + (path.lastPathPart ?? "")
     return visibleFiles.keys.filter { other in other.hasSuffix(ending) && !Self.isSample(other) }
   }
@@ -173,42 +160,6 @@ struct PathMismatches {
     .corrected("Name the file where it is", by: command.replacing(word, with: new))
   }
 
-  private func startModule(_ name: String, of command: WrittenCommand, in folder: String)
-    -> FileMismatch?
-  {
-    guard let token = command.startModule(within: name),
-      case let module = String(token.prefix { character in character != ":" }),
-      case let found = namesakes(of: module.replacing(".", with: "/") + ".py"), found.count == 1,
-      let inner = ImagePath.remainder(of: found[0], below: folder), inner.isPlainName
-    else { return nil }
-    let right = String(inner.dropLast(".py".count)).replacing("/", with: ".")
-    return FileMismatch(
-      .command, "the module is at \(found[0]), so its name in \(folder) is \(right)",
-      at: command.place(marking: token)
-    )
-    .corrected(
-      "Start \(right)", by: command.replacing(token, with: right + token.dropFirst(module.count)))
-  }
-
-  /// The place alone, since only the user knows which module is meant.
-  private func unknownStartModule(_ name: String, in folder: String) -> FileMismatch? {
-    let files = visibleFiles.keys.compactMap { path in ImagePath.remainder(of: path, below: folder)
-    }
-    let modules = files.filter { file in file.hasSuffix(".py") && !file.contains("/") }.sorted()
-    let present = modules.isEmpty ? "" : ", only \(modules.listed(max: 4))"
-    return process.commands.firstResult { command in
-      guard let token = command.startModule(within: name) else { return nil }
-      return FileMismatch(
-        .command,
-        "the folder \(folder) has no module \(name) for \(command.name) to start\(present)",
-        at: command.place(marking: token)
-      )
-      .corrected(
-        "Name the module of the application at \(command.place().location)",
-        needsBuild: !command.isOfCompose)
-    }
-  }
-
   private func misspeltImport(_ path: String) -> FileMismatch? {
     let files = visibleFiles
     guard let source = Self.similar(to: path, among: files.keys).flatMap({ right in files[right] })
@@ -245,7 +196,7 @@ struct PathMismatches {
     build.listing.presence(of: build.projectPath(path)).exists
   }
 
-  private func ignored(_ path: String) -> FileMismatch? {
+  func ignored(_ path: String) -> FileMismatch? {
     guard !isMounted(path) else { return nil }
     let origins = contextCopies(among: image.state.steps).flatMap { _, copy in
       copy.origins(of: path)
@@ -289,7 +240,7 @@ struct PathMismatches {
       by: image.insertingAfterFiles(["COPY --from=\(stage.reference) \(path) \(path)"]))
   }
 
-  private func notCopied(_ path: String) -> FileMismatch? {
+  func notCopied(_ path: String) -> FileMismatch? {
     let inner = process.workingFolder.flatMap { folder in
       ImagePath.remainder(of: path, below: folder)
     }

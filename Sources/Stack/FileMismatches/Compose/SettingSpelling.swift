@@ -8,7 +8,7 @@ struct SettingSpelling {
   let process: FailingProcess
 
   func mismatch(for error: StatedError) -> FileMismatch? {
-    guard let wrong = error["wrong"], let right = error["right"] else { return nil }
+    guard let (wrong, right) = error.replacement else { return nil }
     let found = writtenLines(with: wrong)
     // Of several variables, only one may be read by the code that fails.
     guard let (text, first) = found.first,

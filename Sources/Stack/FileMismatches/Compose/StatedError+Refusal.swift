@@ -1,5 +1,6 @@
 import Basics
 package import ComposeFile
+import Findings
 
 extension ComposeProject {
   /// The networks and volumes of a name in the engine that the project expects to exist.
@@ -17,7 +18,7 @@ extension StatedError {
   /// `mistakes` are the texts of the errors that the checks find there.
   package func isBorneOut(by project: ComposeProject, mistakes: [String]) -> Bool {
     guard kind == .refusal else { return false }
-    if let number = self["line"].flatMap(Int.init) {
+    if let number = namedLine {
       // The YAML library of Compose often names the line at which the faulty block begins.
       return project.warnings.contains { warning in
         warning.kind == .unreadable && warning.line + 2 >= number

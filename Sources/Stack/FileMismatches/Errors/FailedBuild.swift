@@ -113,7 +113,7 @@ package struct FailedBuild {
   /// Of errors that are only recognised, such as a compiler's, the first one counts.
   func error(among known: [StatedError]) -> Evidence? {
     guard let best = known.first else { return unknownError }
-    guard best.kind == nil, best["advice"] == nil else { return best.line }
+    guard best.kind == .unspecified, best.fix == nil else { return best.line }
     return known.last { other in other.rank == best.rank }?.line
   }
 

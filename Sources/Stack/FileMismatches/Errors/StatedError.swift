@@ -1,63 +1,38 @@
 import Basics
-import BuiltInPatterns
 package import Findings
 import Matching
-import YAML
+import Rules
 
-/// A line that matches a row of `Patterns/tables/file-errors.yaml`, or a rule that `states` its kind.
+/// A line that matches a built-in rule with `states`; see `Patterns/general/file-errors.yaml`.
 package struct StatedError {
-  /// What the error says is missing or wrong.
-  package enum Kind: String, Sendable {
-    case refusal, group, user, external, instruction, target, package, release, confirmation
-    case table, network, member, attribute, uninstalled
-    case lockFile = "lock-file"
-    case runtime, library, program, bundler, module, denied, path, argument, setting
-    case mountTarget = "mount-target"
-    case buildFile = "build-file"
-    case copySource = "copy-source"
-    case baseImage = "base-image"
-    case packageVersion = "package-version"
-    case packageLists = "package-lists"
-    case needsRoot = "needs-root"
-    case exactRuntime = "exact-runtime"
-    case classVersion = "class-version"
-    case lineEnds = "line-ends"
-    case notExecutable = "not-executable"
-    case execFormat = "exec-format"
-    case pythonModule = "python-module"
-  }
-
   package let line: Evidence
-  /// The position of its row; an earlier one says more.
+  /// The position of its rule; an earlier one says more.
   let rank: Int
-  private let values: [String: String]
+  private let statement: RuleStatement
+  /// The captured values, with what the error is about as `name`.
+  private var values: [String: String]
 
-  static let rows: [(node: YAMLNode, templates: [Template])] = BuiltInPatterns.table("file-errors")
-    .map { row in
-      (row, wordings(of: row).compactMap { text in try? Template(text) })
-    }
-
-  /// The templates of the rules that a row refers to, with their object as `name`, and then its own.
-  static func wordings(of row: YAMLNode) -> [String] {
-    let ids = row["rules"]?.texts ?? []
-    let files = BuiltInPatterns.files.filter { file in ids.contains(file.id) }
-    let rules = files.flatMap { file in file.document.node["rules"]?.items ?? [] }
-    let stating = rules.filter { rule in rule["states"]?.text == row["kind"]?.text }
-    let shared = stating.flatMap { rule in rule["match"]?.texts ?? [] }.map { text in
-      text.replacing("{path", with: "{name").replacing("{file", with: "{name")
-    }
-    return shared.filter { text in text.contains("{name") } + (row["match"]?.texts ?? [])
-  }
+  private static let rules: [Rule] = PatternFolder.builtIn.statingRules
+  /// The placeholders that do not hold what the error is about.
+  private static let detailNames: Set<String> = ["version", "member", "line", "op"]
+  private static let importTemplates = templates { statement in statement.ecosystem != nil }
 
   package init?(_ line: Evidence) {
     let text = line.text.trimmingBlanks
-    for (rank, row) in Self.rows.enumerated() {
-      for template in row.templates {
-        guard let captures = template.captures(in: text) else { continue }
+    for rank in Self.rules.indices {
+      for template in Self.rules[rank].match {
+        guard let captures = template.captures(in: text),
+          let statement = Self.rules[rank].statement
+        else { continue }
+        let subject = template.names.first { name in !Self.detailNames.contains(name) }
+        // A signature also counts wordings that name no path.
+        if subject == nil, Self.rules[rank].role == .signature { continue }
         self.line = line
         self.rank = rank
-        let unquoted = captures.map { capture in String(capture.trimming(while: "';".contains)) }
+        self.statement = statement
+        let unquoted = captures.map { capture in String(capture.trimming(while: "'\";".contains)) }
         values = Dictionary(zip(template.placeholders.map(\.name), unquoted)) { first, _ in first }
+        values["name"] = statement.name ?? values[subject ?? "name"]
         return
       }
     }
@@ -71,38 +46,51 @@ package struct StatedError {
     let errors = lines.reversed().compactMap(StatedError.init).sorted { one, other in
       one.rank < other.rank
     }
-    guard errors.first?["needs-network"] != nil else { return errors }
+    guard errors.first?.statement.needsNetwork == true else { return errors }
     let all = errors + warnings.reversed().compactMap(StatedError.init)
     return all.filter { error in error.kind == .network }.prefix(1) + errors
   }
 
   /// The tables that a log misses; the name is empty where an error has none.
   package static func missingTables(in text: String) -> [String] {
-    let templates = rows.filter { row in row.node["kind"]?.text == Kind.table.rawValue }.flatMap(
-      \.templates)
-    return templates.compactMap { template in template.captures(in: text) }.map { names in
-      names.first ?? ""
+    templates { statement in statement.kind == .table }.compactMap { template in
+      guard let captures = template.captures(in: text) else { return nil }
+      let named = zip(template.placeholders, captures).first { placeholder, _ in
+        placeholder.name == "name"
+      }
+      return named?.1 ?? ""
     }
   }
 
-  /// Whether a text has a failed import; this tries only a few rows.
+  /// Whether a text has a failed import; this tries only a few rules.
   package static func hasFailedImport(_ text: String) -> Bool {
     importTemplates.contains { template in template.captures(in: text) != nil }
   }
 
-  private static let importTemplates: [Template] = rows.filter { row in row.node["ecosystem"] != nil
-  }.flatMap(\.templates)
+  private static func templates(where isWanted: (RuleStatement) -> Bool) -> [Template] {
+    rules.filter { rule in rule.statement.map(isWanted) == true }.flatMap(\.match)
+  }
 
-  package var kind: Kind? { self["kind"].flatMap(Kind.init) }
-  package var name: String { self["name"] ?? "" }
-  var version: String { self["version"] ?? "" }
+  package var kind: FileErrorKind { statement.kind }
+  /// What the error is about; empty if it names nothing.
+  package var name: String { values["name"] ?? "" }
+  /// The language of a failed import.
+  package var ecosystem: String? { statement.ecosystem }
+  /// The name that an installed package lacks.
+  package var member: String? { values["member"] }
+  /// The version that the error demands.
+  var version: String { values["version"] ?? "" }
+  /// The line of the compose file that the error names.
+  var namedLine: Int? { values["line"].flatMap(Int.init) }
+  var isStale: Bool { statement.isStale }
+  var fix: String? { Self.rules[rank].fix.map(filled) }
 
-  /// A captured value, or a text of the row with the captured values filled in.
-  package subscript(key: String) -> String? {
-    values[key]
-      ?? Self.rows[rank].node[key]?.text.map { text in
-        values.reduce(text) { text, value in text.replacing("{\(value.key)}", with: value.value) }
-      }
+  var replacement: (wrong: String, right: String)? {
+    statement.replacement.map { wrong, right in (filled(wrong), filled(right)) }
+  }
+
+  private func filled(_ text: String) -> String {
+    values.reduce(text) { text, value in text.replacing("{\(value.key)}", with: value.value) }
   }
 }
 

@@ -165,7 +165,21 @@ import Testing
       ])
   }
 
+  @Test func onlyAWordingWithAClassAlsoExplainsAFailure() {
+    let file = Self.read(
+      """
+      product: shop
+      rules:
+        - states: path
+          match: ['no till at {path}', {match: 'no drawer at {path}', class: file-missing}]
+      """)
+    #expect(file.rules.map(\.role) == [.failure, .fileError])
+    #expect(file.rules.map(\.match.count) == [1, 2])
+  }
+
   @Test(arguments: [
+    ("{match: no till, states: till}", "states: \"till\" is none of"),
+    ("{match: no till, states: path, class: file-missing}", "class: beside states"),
     ("{match: till is jammed}", "class is missing"),
     ("{match: a till, role: loud}", "role: \"loud\" is none of"),
     ("{match: a till, role: noise, unless: open}", "unless: allowed only in a rule with an id"),

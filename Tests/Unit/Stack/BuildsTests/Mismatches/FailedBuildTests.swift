@@ -22,13 +22,6 @@ import YAML
 
     """
 
-  @Test func eachRowOfTheTableIsValid() {
-    for (node, templates) in StatedError.rows {
-      #expect(templates.count == StatedError.wordings(of: node).count, "line \(node.line)")
-      #expect(node["kind"]?.text.flatMap(StatedError.Kind.init)?.rawValue == node["kind"]?.text)
-    }
-  }
-
   @Test func theErrorMayStandBeforeTheSummary() {
     let error = FailedBuild(Array(Self.output.utf8), source: "-")?.error
     #expect(
