@@ -9,7 +9,7 @@
   .RI [ options ]
   .SH DESCRIPTION
   Reads container logs, bundles, API responses and compose files. Reports what is broken, the
-  likely cause, its probability and any evidence against it. Also shows what to change in the
+  likely cause, how certain it is, and any evidence against it. Also shows what to change in the
   compose file, and how to apply the change without losing data.
   .SH COMMANDS
   {commands}
@@ -27,6 +27,15 @@
   3
   input was missing, unreadable or damaged; the result may be incomplete
   .SH ENVIRONMENT
+  .TP
+  LOGTRIAGE_ASK
+  the program that is asked for a proposal if the option for that has no value
+  .TP
+  LOGTRIAGE_DOCKER
+  the program that stands for docker
+  .TP
+  LOGTRIAGE_NO_REMEMBER
+  1 keeps no good states and no incidents in the state folder
   .TP
   LOGTRIAGE_PATTERNS
   a folder of rules and causes that replace the built-in ones

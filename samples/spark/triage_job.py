@@ -18,7 +18,7 @@ def arguments():
     options = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     options.add_argument("inputs", nargs="+", metavar="INPUT")
     options.add_argument("--binary", required=True, help="a path, or a name below what spark-submit --archives unpacks")
-    options.add_argument("--patterns", help="the folder Patterns/, likewise; without it, the one beside the binary")
+    options.add_argument("--patterns", help="the folder Patterns/, likewise; without it, the built-in ones")
     options.add_argument("--compose", help="the compose file of the stack")
     options.add_argument("--saved", help="a folder with docker inspect, API answers and the like; may be INPUT itself")
     options.add_argument("--output", required=True, help="where the driver writes the report")
