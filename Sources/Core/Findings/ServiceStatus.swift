@@ -45,8 +45,8 @@ package struct ServiceStatus: Equatable, Sendable {
     package var isFaultTitle: Bool
     /// Whether it only says that a line was logged, which a quote of that line shows better.
     package var isAboutLine: Bool = false
-    /// Whether it only counts failed requests or jobs, as the size of an outage does too.
-    package var countsFailedWork: Bool = false
+    /// The number of failed requests or jobs, if it says nothing else.
+    package var failedWork: Int?
 
     package init(_ text: String, isFaultTitle: Bool = false) {
       (self.text, self.isFaultTitle) = (text, isFaultTitle)

@@ -13,18 +13,27 @@ extension Fault {
   ///
   /// A short report counts such an error, and `logtriage errors` lists it.
   func accounts(for entry: ErrorList.Entry) -> Bool {
-    if isPassedOn(entry) { return true }
+    if isPassedOn(entry) || isQuoted(entry) { return true }
     return errors.contains { quoted in
       guard !quoted.isWarning, services.contains(entry.service) else { return false }
       return Self.isCopy(entry, of: quoted) || Self.isAftermath(entry, of: quoted)
+        || Self.isContinuation(entry, of: quoted)
     }
   }
 
   /// Whether it is a failed response that the size of the incident counts, or that a client got.
   private func isPassedOn(_ entry: ErrorList.Entry) -> Bool {
-    guard let countedService, services.contains(entry.service) else { return false }
+    guard let countedWork, services.contains(entry.service) else { return false }
     guard entry.status == .current, entry.responseStatus != nil else { return false }
-    return entry.service == countedService || entry.service != root
+    return entry.service == countedWork.service || entry.service != root
+  }
+
+  /// Whether a quote has its whole text, and it adds no place in the code.
+  private func isQuoted(_ entry: ErrorList.Entry) -> Bool {
+    let message = entry.error.text
+    guard services.contains(entry.service), entry.code == nil else { return false }
+    return message.count >= Self.minSharedLetters
+      && quotes.contains { quote in quote.evidence.text.hasSuffix(message) }
   }
 
   /// Whether it is the same error in another service, or its bare message.
@@ -41,6 +50,21 @@ extension Fault {
     guard entry.id != nil, entry.error.type == nil, entry.code == nil else { return false }
     // A service that goes on serving may log anything next.
     guard quoted.work.isEmpty, entry.extent.count <= quoted.extent.count else { return false }
+    return followsClosely(entry, quoted)
+  }
+
+  /// Whether it is a further line of a tool that begins each line of one error alike: `npm error`.
+  private static func isContinuation(_ entry: ErrorList.Entry, of quoted: ErrorList.Entry) -> Bool {
+    guard entry.service == quoted.service, entry.extent.count == quoted.extent.count else {
+      return false
+    }
+    let lead = quoted.error.text.split(separator: " ").prefix(2)
+    guard lead.count == 2, ["error", "ERR!"].contains(lead[1]) else { return false }
+    return entry.error.text.split(separator: " ").starts(with: lead)
+      && followsClosely(entry, quoted)
+  }
+
+  private static func followsClosely(_ entry: ErrorList.Entry, _ quoted: ErrorList.Entry) -> Bool {
     let near = 1...maxRecordsAfterException
     return near.contains(entry.extent.first.record - quoted.extent.first.record)
       && near.contains(entry.extent.last.record - quoted.extent.last.record)

@@ -80,7 +80,7 @@ extension Fault {
       default:
         "\(status.name) \(status.state == .suspect && cause == nil ? "has logged" : "fails"): \(text)"
       }
-    let isCounted = status.why.countsFailedWork && countedService == status.name
+    let isCounted = countedWork?.covers(status) == true
     if cause == nil, status.state != .suspect, !status.why.isAboutLine, !isCounted {
       facts.insert(status.sentence, at: 0)
     }

@@ -56,8 +56,8 @@ struct Fault {
   var facts: [String] = []
   /// The one of those facts that names the other services of the incident.
   var spread: String?
-  /// The service whose failed requests or jobs those facts count.
-  var countedService: String?
+  /// The failures that one of the facts counts.
+  var countedWork: CountedWork?
   var effects: [Effect] = []
   /// What changed before the service began to fail.
   var changes: [RecentChange] = []

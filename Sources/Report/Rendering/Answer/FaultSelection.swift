@@ -153,7 +153,7 @@ struct FaultSelection {
       } ?? state(of: name, in: supporting, besides: fault.quotes)
     if let incident {
       let facts = IncidentFacts(incident, name: name, statuses: statuses)
-      (fault.spread, fault.countedService) = (facts.spread, facts.countedService)
+      (fault.spread, fault.countedWork) = (facts.spread, facts.countedWork)
     }
     let shown = ([cause.title] + states).joined(separator: " ")
     fault.facts = (Prose.repeats(reason, shown) ? [] : [reason]) + cause.facts + states
@@ -267,7 +267,7 @@ struct FaultSelection {
     }
     let facts = IncidentFacts(incident, name: nil, statuses: statuses)
     fault.facts = [facts.spread].compactMap(\.self) + facts.sizes
-    fault.countedService = facts.countedService
+    fault.countedWork = facts.countedWork
     return fault
   }
 

@@ -31,7 +31,7 @@ struct IncidentFacts {
     guard let status = statuses[subject], status.basis != .causeProven,
       status.faultTitle == nil || !hasAPIFinding && !isQuoted, !(isQuoted && status.why.isAboutLine)
     else { return nil }
-    if status.why.countsFailedWork, countedService == subject { return nil }
+    if countedWork?.covers(status) == true { return nil }
     // The reason of a failed start is the engine's message, which the quote has.
     let isQuote = status.basis == .startFailed && isQuoted
     let sentence = isQuote ? "\(subject) cannot be started" : status.sentence
@@ -44,12 +44,12 @@ struct IncidentFacts {
     return "\(sentence) (\(word) \(Phrase.timeOfDay(time)) UTC)"
   }
 
-  /// The service whose failed requests or jobs ``sizes`` counts.
-  var countedService: String? {
+  /// What ``sizes`` counts.
+  var countedWork: CountedWork? {
     guard let outage = incident.outage, outage.kind == .failed, outage.countsRequests else {
       return nil
     }
-    return outage.front
+    return CountedWork(service: outage.front, count: outage.failures.count)
   }
 
   /// How many requests have failed, and since when; each of several faults also names its error.

@@ -47,7 +47,7 @@ package struct TerminalRenderer: Sendable {
     guard let first = faults.first else { return true }
     let hasWork = !errors.work.isEmpty || !errors.otherWork.phrases.isEmpty
     guard hasWork else { return first.cause == nil }
-    return faults.allSatisfy { fault in fault.countedService == nil }
+    return faults.allSatisfy { fault in fault.countedWork == nil }
   }
 
   /// Returns the whole text, ending with a line break.

@@ -108,7 +108,7 @@ struct Reason {
       }
     var reason = Reason(text, since: symptom.first.time)
     reason.why.isAboutLine = symptom.kind == .line
-    reason.why.countsFailedWork = symptom.kind == .failedRequests
+    reason.why.failedWork = symptom.kind == .failedRequests ? symptom.count : nil
     return reason
   }
 
