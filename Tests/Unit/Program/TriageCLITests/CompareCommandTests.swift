@@ -50,22 +50,6 @@ import Testing
     #expect(result.output.split(separator: "\n").allSatisfy { $0.count <= 80 })
   }
 
-  @Test func passwordsOfSettingsAreHidden() throws {
-    let folder = try TemporaryFolder()
-    defer { withExtendedLifetime(folder) {} }
-    for (name, secret) in [("a", "Kx93-first-one"), ("b", "Kx93-second-one")] {
-      try folder.write(
-        "\(name)/docker-compose.yml",
-        "services: {db: {image: 'postgres:15', environment: {POSTGRES_PASSWORD: \(secret)}}}\n")
-    }
-    for format in ["terminal", "markdown", "json"] {
-      let result = CompareCommand.run(
-        arguments: [folder.path + "/a", folder.path + "/b", "--format", format])
-      #expect(!result.output.contains("Kx93"))
-      #expect(result.output.contains("POSTGRES_PASSWORD"))
-    }
-  }
-
   @Test(arguments: [
     [], ["healthy-cluster"], ["a", "b", "c"], ["healthy-cluster", "no-such-folder"],
   ])

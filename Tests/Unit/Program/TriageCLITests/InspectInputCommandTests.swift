@@ -18,49 +18,6 @@ struct InspectInputCommandTests {
 
     """
 
-  @Test("a table with one line per file and a note for each part left out")
-  func table() throws {
-    let url = try folder(["a-json.log": Self.log, "empty.log": ""])
-    defer { try? FileManager.default.removeItem(at: url) }
-    let outcome = InspectInputCommand.run(arguments: [url.path])
-    #expect(outcome.errors == "")
-    #expect(outcome.status == 3)
-    #expect(
-      outcome.output == """
-        file        bytes  lines  records  format
-        a-json.log    145      3        2  json-file
-            145 bytes: 131 read, 14 damaged
-            from 2026-11-23T00:00:01.500Z to 2026-11-23T00:00:02Z
-            14 bytes at offset 66 left out: half an entry of the json-file driver
-        empty.log       0      0        0  empty
-        total         145      3        2
-            145 bytes: 131 read, 14 damaged
-
-        """)
-  }
-
-  @Test("--lines counts lines and no records, and still what is damaged")
-  func lines() throws {
-    let url = try folder(["a-json.log": Self.log])
-    defer { try? FileManager.default.removeItem(at: url) }
-    let outcome = InspectInputCommand.run(arguments: ["--lines", url.path])
-    #expect(outcome.status == 3)
-    #expect(
-      outcome.output == """
-        file        bytes  lines  records  format
-        a-json.log    145      3        -  json-file
-            145 bytes: 131 read, 14 damaged
-            from 2026-11-23T00:00:01.500Z to 2026-11-23T00:00:02Z
-            14 bytes at offset 66 left out: half an entry of the json-file driver
-        total         145      3        -
-            145 bytes: 131 read, 14 damaged
-
-        """)
-    let json = InspectInputCommand.run(arguments: ["--lines", "--format", "json", url.path])
-    #expect(!json.output.contains("\"records\""))
-    #expect(json.output.contains("\"lines\":3"))
-  }
-
   @Test("JSON that parses, with books that balance")
   func json() throws {
     let url = try folder(["a \"b\"-json.log": Self.log])
@@ -80,30 +37,6 @@ struct InspectInputCommandTests {
     #expect(file["size"] as? Int == file["bytes"] as? Int)
     let total = try #require(object["total"] as? [String: Any])
     #expect(total["bytes"] as? Int == Self.log.utf8.count)
-  }
-
-  @Test("an application whose clock differs from the others' is told, to the millisecond")
-  func clocks() throws {
-    func log(_ hour: String) -> String {
-      (0..<5).map {
-        "2026-11-23T12:00:0\($0).250000000Z {\"level\":\"info\",\"msg\":\"x\","
-          + "\"time\":\"2026-11-23T\(hour):00:0\($0)Z\"}\n"
-      }.joined()
-    }
-    let url = try folder(["a.log": log("12"), "b.log": log("12"), "c.log": log("10")])
-    defer { try? FileManager.default.removeItem(at: url) }
-    let outcome = InspectInputCommand.run(arguments: [url.path])
-    #expect(outcome.status == 0)
-    #expect(
-      outcome.output.contains(
-        "its own clock 0.250 s behind the engine's, 0.000 s behind the other files'\n"))
-    #expect(
-      outcome.output.contains(
-        "its own clock 7200.250 s behind the engine's, 7200.000 s behind the other files' "
-          + "(another time zone?)\n"))
-    let json = InspectInputCommand.run(arguments: ["--format", "json", url.path])
-    #expect(
-      json.output.contains("\"clockOffset\":7200.250,\"clockLines\":5,\"clockSkew\":7200.000"))
   }
 
   @Test("all that a source may have is counted, in both forms")
@@ -132,21 +65,5 @@ struct InspectInputCommandTests {
     #expect(parts.compactMap { file[$0] as? Int }.reduce(0, +) == text.utf8.count)
     #expect(file["joinedPieces"] as? Int == 2)
     #expect(file["cutLines"] as? Int == 1)
-  }
-
-  @Test(
-    "wrong calls end with status 2",
-    arguments: [[], ["--format"], ["--format", "xml", "."], ["--colour", "."]])
-  func wrongCalls(_ arguments: [String]) {
-    let outcome = InspectInputCommand.run(arguments: arguments)
-    #expect(outcome.status == 2)
-    #expect(outcome.errors.contains("see logtriage inspect-input --help\n"))
-  }
-
-  @Test("what does not exist is said, with status 3")
-  func missing() {
-    let outcome = InspectInputCommand.run(arguments: ["/nonexistent/x"])
-    #expect(outcome.status == 3)
-    #expect(outcome.output.contains("No such file or directory"))
   }
 }

@@ -3,14 +3,6 @@ import Testing
 
 /// What leaves the process has no secret of the files that were read, and obeys no terminal.
 @Suite struct OutputGateTests {
-  private static let compose = """
-    services:
-      db: {image: "postgres:16.2", environment: {POSTGRES_PASSWORD: Wr0ng-Pw55}}
-      app:
-        image: "shop:1.0"
-        environment: {DATABASE_URL: "postgres://app:Wr0ng-Pw55@dbx:5432/shop"}
-    """
-
   private static func run(
     _ words: [String], _ files: [String: String]
   ) -> CommandLineProgram.Outcome {
@@ -20,51 +12,6 @@ import Testing
         guard let text = files[path] else { throw UsageError("no file") }
         return Array(text.utf8)
       })
-  }
-
-  @Test(arguments: [
-    ["compose", "check", "c.yml"], ["compose", "check", "c.yml", "--format", "json", "--all"],
-    ["compose", "show", "c.yml"], ["compose", "show", "c.yml", "--format", "json"],
-    ["yaml", "c.yml"],
-    [
-      "compose", "fix", "c.yml", "--set", "app.DATABASE_URL=postgres://app:Wr0ng-Pw55@db:5432/shop",
-    ],
-    ["compose", "fix", "c.yml", "--set", "db.POSTGRES_PASSWORD=other"],
-  ])
-  func noPasswordIsPrinted(words: [String]) {
-    let outcome = Self.run(words, ["c.yml": Self.compose])
-    #expect(!(outcome.output + outcome.errors).contains("Wr0ng"), "\(outcome)")
-    #expect(!(outcome.output + outcome.errors).contains("to other"))
-  }
-
-  @Test(arguments: [
-    ["compose", "show", "c.yml"], ["yaml", "c.yml"],
-    ["compose", "fix", "c.yml", "--set", "db.POSTGRES_PASSWORD=other"],
-  ])
-  func itIsPrintedWhereThatIsWanted(words: [String]) {
-    let outcome = Self.run(words + ["--no-redact"], ["c.yml": Self.compose])
-    #expect(outcome.output.contains("Wr0ng-Pw55"))
-  }
-
-  @Test func itIsReportedWhereAHiddenValueStands() {
-    let outcome = Self.run(["compose", "show", "c.yml"], ["c.yml": Self.compose])
-    #expect(outcome.errors.contains("note: <password-1> comes from c.yml:2\n"))
-  }
-
-  @Test func aDiffThatTouchesNoSecretIsPrintedAndApplies() {
-    let text = """
-      services:
-        db:
-          image: postgres:16
-          environment:
-            POSTGRES_PASSWORD: Wr0ng-Pw55
-          restart: always
-      """
-    let outcome = Self.run(
-      ["compose", "fix", "c.yml", "--set", "db.mem_limit=1g"], ["c.yml": text])
-    #expect(outcome.output.contains("+    mem_limit: 1g"))
-    #expect(!outcome.output.contains("Wr0ng"))
-    #expect(outcome.status == 0)
   }
 
   @Test func aKeyWithoutQuotesInAnEnvFileIsNotPrinted() {

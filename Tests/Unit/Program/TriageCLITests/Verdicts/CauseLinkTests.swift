@@ -46,41 +46,6 @@ import Testing
     #expect(try !stack.report("--json").contains("variable-unset"))
   }
 
-  // MARK: Logs alone
-
-  private static func report(ofLog lines: [String]) throws -> String {
-    let folder = try TemporaryFolder()
-    try folder.write(
-      "web.log", lines.enumerated().map { "\(MadeStack.time($0 * 2)) \($1)\n" }.joined())
-    return withExtendedLifetime(folder) {
-      AnalyzeCommand.run(arguments: [folder.path, "--width", "1000"]).output
-    }
-  }
-
-  private static func refusals(_ count: Int, port: Int = 7000) -> [String] {
-    Array(repeating: "ERROR dial tcp 10.1.0.3:\(port): connect: connection refused", count: count)
-  }
-
-  @Test(arguments: [0, 30]) func refusalsAtTheStartAreOverOnceWorkFollows(work: Int) throws {
-    let lines = Self.refusals(2) + (0..<work).map { "INFO stored order \($0)" }
-    #expect(
-      try Self.report(ofLog: lines).prefix { $0 != "\n" }.contains("connection refused")
-        == (work == 0))
-  }
-
-  @Test func anErrorThatGoesOnOutranksOneThatStopped() throws {
-    let errors = Array(repeating: "ERROR the till is closed", count: 12)
-    #expect(
-      try !Self.report(ofLog: Self.refusals(2) + errors).prefix { $0 != "\n" }.contains("refused"))
-    #expect(
-      try Self.report(ofLog: errors + Self.refusals(4)).prefix { $0 != "\n" }.contains("refused"))
-  }
-
-  @Test func theAddressThatStillFailsIsNamed() throws {
-    let report = try Self.report(ofLog: Self.refusals(1) + Self.refusals(9, port: 7100))
-    #expect(report.contains(":7100") && !report.contains(":7000"))
-  }
-
   // MARK: Recordings
 
   /// `Tests/EndToEnd/reports/sweeps.py` makes the same checks on all recordings.

@@ -26,31 +26,6 @@ import Testing
     #expect(try Self.report(["app.log": Self.work + [line]]).contains("No fault") == isWell)
   }
 
-  @Test(arguments: [(4, true), (0, false)])
-  func aClientThatWentOnOnceItsPeerWasThereIsWell(records: Int, isHealthy: Bool) throws {
-    let refused =
-      "2026-01-01T10:00:01Z ERROR broker: ConnectionRefusedError(111, 'Connection refused')"
-    let report = try Self.report([
-      "app.log": [refused] + (0..<records).map { "2026-01-01T10:00:1\($0)Z INFO sent \($0)" },
-      "broker.log": ["2026-01-01T10:00:05Z INFO Server startup complete"],
-    ])
-    #expect(report.hasPrefix("HEALTHY") == isHealthy)
-  }
-
-  @Test(arguments: [
-    ("open /etc/a.yml: permission denied", "path-not-permitted"), ("zork blorb", "setting-invalid"),
-  ])
-  func theAnswerOfTheSystemDecidesTheClass(reason: String, known: String) throws {
-    let line = "error initializing configuration '/etc/a.yml': \(reason)"
-    #expect(try Self.report(["envoy.log": [line]]).contains("[failure/\(known)]"))
-  }
-
-  @Test(arguments: [("Upload failed for", true), ("Upload done for", false)])
-  func aLineWithoutANameTakesItFromTheFailureBefore(words: String, isNamed: Bool) throws {
-    let lines = ["\(words) files.example.org", "FATAL: certificate verify failed"]
-    #expect(try Self.report(["app.log": lines]).contains("files.example.org") == isNamed)
-  }
-
   @Test(arguments: [(30, false), (2, true)])
   func anErrorThatALongRunSurvivedIsOnlyPossible(later: Int, isFaulty: Bool) throws {
     let line = "2026-01-01 10:00:00 ERROR open /srv/a: no such file or directory"

@@ -21,9 +21,4 @@ import Testing
     let (done, failed) = ("job=mail status=done", "job=mail status=failed")
     #expect(try Self.report((done, 5), (failed, 20), (done, 30)).contains("20 of 20 jobs failed"))
   }
-
-  @Test func aForeignLineIsQuotedAsWritten() throws {
-    let report = try Self.report(("FATAL open /data/x: Keine Berechtigung", 1))
-    #expect(report.contains("/data/x: Keine Berechtigung") && !report.contains("x: Permission"))
-  }
 }

@@ -29,28 +29,6 @@ import Testing
     #expect(lines.map { String($0.prefix { $0 != " " }) } == ["build", "build", "compose", "web"])
   }
 
-  private static let powerShell = """
-    docker : ERROR no login at postgres://shop:Kx93hiddenPw@db/shop
-    At line:1 char:1
-    + docker logs api > saved.log 2>&1
-        + CategoryInfo          : NotSpecified: (ERROR no login a...hiddenPw@db/shop:String) [], RemoteException
-        + FullyQualifiedErrorId : NativeCommandError
-
-    ready
-
-    """
-
-  @Test func theHeaderOfPowerShellIsTheTerminalsAndShowsNoPartOfASecret() throws {
-    let text = try Self.viewed(Self.powerShell)
-    #expect(text.contains("terminal | + docker logs api") && !text.contains("hiddenPw"))
-  }
-
-  @Test(arguments: ["--errors", "--service=saved", "--where=level=error"])
-  func thatHeaderIsNoErrorAndNoLineOfTheService(option: String) throws {
-    let text = try Self.viewed(Self.powerShell, option)
-    #expect(text.contains("no login") && !text.contains("NativeCommandError"))
-  }
-
   @Test func eachLogOfAStackIsAskedForOnce() throws {
     let line = "\(MadeStack.time(1)) first\n"
     let engine = try FakeEngine(["web": line, "db": line])
@@ -64,12 +42,6 @@ import Testing
   @Test func anErasedLineKeepsItsService() throws {
     #expect(
       try Self.viewed("\u{1b}[2Kweb-1  | one\n\u{1b}[2Kdb-1   | two\n") == "web | one\ndb  | two\n")
-  }
-
-  @Test(arguments: [("0", ""), ("1", "a 3\n"), ("9", "a 1\na 3\n")])
-  func theTailIsThatOfTheChosenRecords(count: String, expected: String) throws {
-    #expect(
-      try Self.viewed("a 1\nb 2\na 3\nb 4\n", "--raw", "--grep", "a ", "--tail", count) == expected)
   }
 
   @Test func aContainersLogIsAskedForWholeAndNoImageIs() throws {

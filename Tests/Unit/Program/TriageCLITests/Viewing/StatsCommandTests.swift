@@ -57,17 +57,6 @@ import Testing
     #expect(try Self.counts(outcome) == ["p0": 2, "p1": 1])
   }
 
-  @Test func aFieldThatNoLineHasIsReported() throws {
-    let outcome = try Self.run([Self.request(1)], "--by", "tenant")
-    #expect(outcome.status == 3 && outcome.errors.contains("tenant"))
-  }
-
-  @Test func groupingByASecretDoesNotShowIt() throws {
-    let lines = [Self.request(1, more: #","password":"Kx93-hidden-Pw""#)]
-    #expect(try !Self.run(lines, "--by", "password").output.contains("Kx93"))
-    #expect(try Self.run(lines, "--by", "password", "--no-redact").output.contains("Kx93"))
-  }
-
   @Test(arguments: [(20, true), (4000, false)])
   func workIsSlowOnlyAgainstItsUsualDuration(usual: Int, isSlow: Bool) throws {
     let lines = (0..<50).map { Self.request($0, milliseconds: $0 < 40 ? usual : 5000) }

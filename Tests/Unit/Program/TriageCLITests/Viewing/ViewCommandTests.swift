@@ -30,110 +30,15 @@ import Testing
     return ViewCommand.run(arguments: [folder.path] + options, terminal: terminal)
   }
 
-  @Test func servicesAreMergedByTimeAndATraceStaysWhole() throws {
-    #expect(
-      try Self.run().output == """
-        -- 2026-01-01 UTC
-        10:00:01.000 api | INFO ready port=80 mode="a b"
-        10:00:02.000 db  | WARN slow query ms=900
-        10:00:03.000 api | Traceback (most recent call last):
-                     api |   File "a.py", line 1, in f
-                     api | KeyError: 'price'
-        10:00:04.000 db  | checkpoint done
-        10:00:06.000 api | GET /price 500 10.0.0.1
-        10:00:07.000 api | GET /items 200 10.0.0.1
-
-        """)
-  }
-
   @Test func anExitAfterACarriageReturnBelongsToItsContainer() throws {
     let log = "web-1  | a\nweb-1  | b\n\rweb-1 exited with code 1\n"
     #expect(try Self.run(["all.log": log]).output.hasSuffix("web | *** web-1 exited with code 1\n"))
-  }
-
-  @Test(arguments: [
-    (["--errors"], ["KeyError", "/price"], ["/items", "slow query"]),
-    (["--where", "status>=500"], ["/price"], ["/items", "KeyError"]),
-    (["--where", "status>=200", "--where", "route~ITEM"], ["/items"], ["/price"]),
-    (["--where", "ms>800"], ["slow query"], ["ready"]),
-    (["--where", "level>=warn"], ["slow query"], ["ready"]),
-    (["--grep", "port=80"], ["ready"], ["slow query"]),
-    (["--grep", "/price 500"], ["/price"], ["HTTP/1.1", "/items"]),
-    (["--grep", "500 12"], ["HTTP/1.1"], ["/items"]),
-    (["--service", "db"], ["slow query"], ["ready"]),
-    (["--grep", "keyerror"], ["Traceback"], ["slow query"]),
-    (
-      ["--grep", "checkpoint", "--context", "1"], ["KeyError", "/price"], ["slow query", "/items"]
-    ),
-    (
-      ["--since", "10:00:02", "--until", "10:00:04"], ["slow", "checkpoint"], ["ready", "/price"]
-    ),
-    (["--since", "2026-01-01T10:00:06Z", "--until", "10:05"], ["/price", "/items"], ["KeyError"]),
-  ])
-  func filtersChooseWholeRecords(options: [String], shown: [String], hidden: [String]) throws {
-    let output = try Self.run(Self.shop, options).output
-    #expect(
-      shown.allSatisfy(output.contains) && !hidden.contains(where: output.contains), "\(output)")
-  }
-
-  @Test func untilIncludesItsWholeSecond() throws {
-    let log = "2026-01-01T10:00:01.900000000Z early\n2026-01-01T10:00:02.000000000Z late\n"
-    #expect(try Self.run(["a.log": log], ["--raw", "--until", "10:00:01"]).output == "early\n")
-  }
-
-  @Test(arguments: [
-    (["--service", "dn"], 2, "available: api, db"),
-    (["--since", "2027-01-01"], 3, "the logs go from"),
-    (["--where", "status>high"], 2, "a number"),
-    (["--where", "stauts=500"], 3, "no line has a field stauts"),
-    (["--raw", "--json"], 2, "cannot be combined"),
-  ])
-  func aChoiceOfNothingIsExplained(options: [String], status: Int, words: String) throws {
-    let outcome = try Self.run(Self.shop, options)
-    #expect(outcome.status == status && outcome.errors.contains(words), "\(outcome)")
-  }
-
-  @Test func theEventHasRealNumbers() throws {
-    let log = "GET /a 200 900ms\nGET /b 503 1.5s\n"
-    let output = try Self.run(["a.log": log], ["--json", "--where", "duration>1s"]).output
-    #expect(
-      output.contains(#""status":503,"outcome":"failed","duration":1.5"#)
-        && !output.contains("GET /a"))
-  }
-
-  @Test(arguments: [[], ["--json"]]) func theRowOfARequestHidesSecrets(options: [String]) throws {
-    let log = [
-      "GET /a?token=Kx93hidden77 200", #"Started GET "/b?password=Zq41hidden88" for 10.0.0.1"#,
-      "Completed 200 OK in 1ms (Views: 1ms)",
-    ]
-    let output = try Self.run(
-      ["a.log": log.joined(separator: "\n")], options + ["--where", "status=200"]
-    ).output
-    #expect(output.contains("/b?password=") && !output.contains("hidden"), "\(output)")
   }
 
   @Test func aLineWithoutATimeShowsNone() throws {
     let files = ["a.log": "2026-01-01 10:00:00 INFO one\ntwo\n"]
     #expect(try Self.run(files).output.hasSuffix("00.000 a | INFO one\n             a | two\n"))
     #expect(try Self.run(files, ["--json"]).output.ranges(of: "timeInferred").count == 1)
-  }
-
-  @Test func aForeignErrorIsChosenAndNotReworded() throws {
-    let files = ["a.log": "bereit\nopen /data/x: Keine Berechtigung\n"]
-    #expect(try Self.run(files, ["--errors"]).output == "a | open /data/x: Keine Berechtigung\n")
-  }
-
-  @Test func onlyReplicasKeepTheirNumbers() throws {
-    let output = try Self.run(["up.log": "api-1  | one\napi-2  | two\ndb-1   | three\n"]).output
-    #expect(output == "api-1 | one\napi-2 | two\ndb    | three\n")
-  }
-
-  @Test func replicasWithAFileEachKeepTheirNumbers() throws {
-    let files = [
-      "compose.yaml": "services:\n  api: {image: a}\n  db: {image: b}\n",
-      "shop-api-1.log": "one\n", "shop-api-2.log": "two\n", "shop-db-1.log": "three\n",
-    ]
-    #expect(try Self.run(files).output == "api-1 | one\napi-2 | two\ndb    | three\n")
   }
 
   @Test func eachRecordIsOneObject() throws {
@@ -152,20 +57,6 @@ import Testing
     let lines = try Self.run(["up.log": log]).output.split(separator: "\n")
     #expect(
       lines.dropFirst().prefix(2) == ["api | giving up", "api | *** api-1 exited with code 3"])
-  }
-
-  @Test(arguments: [false, true]) func theEnginesEventsStandBetweenAllButRawLines(isRaw: Bool)
-    throws
-  {
-    var files = Self.shop
-    files["events.jsonl"] = """
-      {"Type":"container","Action":"die","Actor":{"ID":"1","Attributes":{"exitCode":"137","name":"db"}},\
-      "timeNano":1767261604500000000}
-
-      """
-    let output = try Self.run(files, isRaw ? ["--raw"] : []).output
-    #expect(output.contains("done\n10:00:04.500 db  | *** exited with status 137\n") != isRaw)
-    #expect(output.contains("137") != isRaw)
   }
 
   @Test(arguments: [[], ["--raw"], ["--json"], ["--grep", "MIIE", "--grep", "using"]])

@@ -1,0 +1,7 @@
+services:
+  db:
+    image: postgres:16
+    environment: {POSTGRES_PASSWORD: x}
+    volumes: ["data:/var/lib/postgresql/data"]
+volumes:
+  data: {driver_opts: {type: tmpfs, device: tmpfs}}

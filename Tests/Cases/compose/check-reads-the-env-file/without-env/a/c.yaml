@@ -1,0 +1,1 @@
+services: {app: {image: 'x:1', environment: {KEY: '${KEY:?}'}}}

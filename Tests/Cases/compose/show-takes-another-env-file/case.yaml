@@ -1,0 +1,4 @@
+# --env-file replaces .env.
+- run: logtriage compose show ./compose.yaml --env-file ./prod.env
+  output:
+    has: "image: x:prod"

@@ -1,0 +1,2 @@
+services:
+  cache: {image: 'redis:7', stop_grace_period: 3s}

@@ -1,0 +1,9 @@
+# A finding about two passwords prints neither.
+- run: logtriage compose check ./c.yaml --format json
+  status: 1
+  output:
+    lacks: [right-one, wrong-one]
+- run: logtriage compose check ./c.yaml --format=text --all
+  status: 1
+  output:
+    lacks: [right-one, wrong-one]

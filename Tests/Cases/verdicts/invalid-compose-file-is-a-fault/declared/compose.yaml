@@ -1,0 +1,5 @@
+services:
+  web:
+    image: shop:1
+    volumes: ['data:/data']
+volumes: {data: }

@@ -1,0 +1,3 @@
+services:
+  api: {image: a}
+  db: {image: b}
