@@ -331,6 +331,12 @@ rules:
       - '501{}HTTPS Required'
       - 'maven-default-http-blocker'
     fix: Give Maven the https address of that repository
+  - states: unspecified
+    match: 'ext-{name:host} {}it is missing from your system'
+    fix: Install PHP's extension {name} before this step, with docker-php-ext-install or pecl in the official image
+  - states: unspecified
+    match: 'Cannot find a Java installation on your machine{}languageVersion={version:int}'
+    fix: Take a base image with JDK {version}, which the toolchain of the Gradle build asks for
 
   # Modules and paths
   - states: {kind: member, ecosystem: Python}
@@ -477,3 +483,9 @@ rules:
       - '^{:host}Exception: '
       - '^E: {:word} '
       - '^gpg: {}failed'
+  # Scripts often tolerate these, so any other error goes first.
+  - states: unspecified
+    match:
+      - "^groupadd: GID '{name:int}' already exists"
+      - '^useradd: UID {name:int} is not unique'
+    fix: Use the account or group that has the id {name} in the base image, or choose a free id

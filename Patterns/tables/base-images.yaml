@@ -4,14 +4,15 @@
 # packages: the package manager, unless the tag names Alpine or a release of Debian or Ubuntu.
 # build-tools: the variants other than slim and Alpine have compilers and the common headers.
 # supported-from: the oldest version with a tag for images/supported-release of words.yaml. skipped: later ones without.
+# release-first: a tag has the release before the variant, as in 22-bookworm-slim.
 # working-folder: absent where it depends on the variant.
 - {images: [debian, ubuntu], packages: apt, working-folder: /}
 - {images: [alpine], packages: apk, working-folder: /}
 - {images: [scratch, busybox], working-folder: /}
 - {images: [python], runtime: python, supported-from: '3.7', version-parts: 2, packages: apt, build-tools: true, working-folder: /}
-- {images: [node], runtime: node, supported-from: '16', skipped: ['17', '19'], version-parts: 1, packages: apt, build-tools: true, working-folder: /}
+- {images: [node], runtime: node, supported-from: '16', skipped: ['17', '19'], release-first: true, version-parts: 1, packages: apt, build-tools: true, working-folder: /}
 - {images: [ruby], runtime: ruby, supported-from: '3.1', version-parts: 2, packages: apt, build-tools: true, working-folder: /}
-- {images: [rust], runtime: rust, supported-from: '1.70', version-parts: 2, packages: apt, build-tools: true, working-folder: /}
+- {images: [rust], runtime: rust, supported-from: '1.67', version-parts: 2, packages: apt, build-tools: true, working-folder: /}
 - {images: [golang], runtime: go, supported-from: '1.19', version-parts: 2, packages: apt, build-tools: true, working-folder: /go}
 - {images: [php], runtime: php, supported-from: '8.1', version-parts: 2, packages: apt}
 - {images: [eclipse-temurin], runtime: java, version-parts: 1, packages: apt, working-folder: /}

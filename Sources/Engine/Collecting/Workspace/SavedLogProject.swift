@@ -102,7 +102,8 @@ package struct SavedLogProject {
   private static func doubt(about inputs: [LogFit.Input], in project: ComposeProject?) -> String {
     if inputs.contains(where: { input in input.file.failedBuild != nil }) {
       return project?.hasOuterBuild == true
-        ? "it builds from outside of its folder" : "none of its builds has this step at this line"
+        ? "it builds from outside of its folder; read the log in the folder of the build's context"
+        : "none of its builds has this step at this line"
     }
     let prefixes = inputs.filter { input in input.file.kind == .composeLog }.flatMap(\.prefixes)
     let unknown = prefixes.filter { prefix in

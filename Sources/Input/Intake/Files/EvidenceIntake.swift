@@ -280,7 +280,9 @@ package struct EvidenceIntake {
       known = RecognisedFile(start, isNamed: found.isNamed, found.role)
     }
     // What the tools of a build print looks like logs, prompts and prose, and is none of them.
-    let mayBeBuild = known.kind == .composeOutput || style?.isComposeOutput == true
+    let mayBeBuild =
+      known.kind == .composeOutput || style?.isComposeOutput == true
+      || FailedBuild.beginsWithinStep(start.text)
     let isBuild = mayBeBuild && start.isComplete && FailedBuild.isAll(of: start.text)
     if isBuild { known = RecognisedFile(start.entry, head: [], kind: .composeOutput) }
     if !isBuild, let style, let paste = PastedFile(start, style: style, kind: known.kind) {

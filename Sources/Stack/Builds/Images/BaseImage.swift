@@ -76,7 +76,9 @@ package struct BaseImage: Sendable {
     guard !series.lexicographicallyPrecedes(Self.numbers(of: oldestSupportedVersion)),
       row?["skipped"]?.texts.contains(version) != true
     else { return nil }
-    return name(withTag: [version] + variant + [Self.supportedRelease])
+    var parts: [String] = [version] + variant
+    parts.insert(Self.supportedRelease, at: row?["release-first"] == nil ? parts.count : 1)
+    return name(withTag: parts)
   }
 
   private static func numbers(of version: String) -> [Int] {

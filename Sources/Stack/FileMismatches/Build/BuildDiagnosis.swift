@@ -47,6 +47,7 @@ package struct BuildDiagnosis {
           file: quoted.source, line: line, text: quoted.text, marked: "", note: "", isWrong: true)
       ]
     }
-    correction = mismatch?.correction ?? errors.first?.fix.map(FileCorrection.init)
+    let advice = errors.isEmpty ? failure.generalAdvice : errors.first?.fix
+    correction = mismatch?.correction ?? advice.map(FileCorrection.init)
   }
 }

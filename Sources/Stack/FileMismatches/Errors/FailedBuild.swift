@@ -96,6 +96,27 @@ package struct FailedBuild {
       && !bytes.splitAtLineFeeds().contains { line in line.starts(with: "Attaching to ".utf8) }
   }
 
+  /// Whether a text begins like BuildKit's output without its first lines: `#7 0.41 text`.
+  package static func beginsWithinStep(_ bytes: [UInt8]) -> Bool {
+    let word = String(decoding: bytes.prefix(8), as: UTF8.self).prefix { character in
+      character != " "
+    }
+    return word.first == "#" && Int(word.dropFirst()) != nil
+  }
+
+  /// What the builder's own lines suggest, where the step has printed no known error.
+  var generalAdvice: String? {
+    guard let text = ending?.text else { return nil }
+    if ["code: 137", "exit status 137"].contains(where: text.hasSuffix) {
+      return
+        "Give the engine or its virtual machine more memory, or build one service at a time: the step was killed, most likely for lack of memory"
+    }
+    let isQuiet = position.isEmpty && text.hasPrefix("process \"")
+    return isQuiet
+      ? "Build again with --progress plain, and pipe that into logtriage: this output lacks what the step printed"
+      : nil
+  }
+
   /// The known errors of the step, the most telling first.
   var errors: [StatedError] {
     // The ending of a `RUN` only repeats its command.
