@@ -61,7 +61,7 @@
 
 # BaseImage
 - name: images/debian-releases
-  words: [wheezy, jessie, stretch, buster, bullseye, bookworm, trixie, forky, xenial, bionic, focal, jammy, noble]
+  words: [wheezy, jessie, stretch, buster, bullseye, bookworm, trixie, forky, xenial, bionic, focal, jammy, noble, resolute]
 # The releases that Debian no longer supports, and the oldest that it does.
 - name: images/retired-releases
   words: [wheezy, jessie, stretch, buster, bullseye]
@@ -94,6 +94,11 @@
     migration-up, db-migrate, migrate, init-db, initdb, db-init, create-db, createdb, create-tables, db-setup, setup-db]
 - name: setup/deleting-words
   words: [drop, delete, destroy, truncate, reset, fresh, refresh, force, rollback, undo, down, flush, rm, loss]
+
+# The tables that migration tools and monitors ask for without needing them.
+- name: setup/probed-tables
+  words: ["*migration*", "*schema_history", "*schema_version*", "*db_version", alembic_version, migrate_version, version,
+    aerich, "databasechangelog*", sequelizemeta, ar_internal_metadata, typeorm_metadata, "pg_*"]
 
 # FailedBuild: the lines with which the earlier builder gives up, and those of tools that only sum up an error.
 - name: build/endings

@@ -4,6 +4,7 @@ import Diagnosis
 import Docker
 import FileMismatches
 import Findings
+import Health
 import Intake
 import Remedies
 import StackModel
@@ -18,13 +19,14 @@ struct MissingTables: CauseSource {
       // The database is the root where its client only passes the message on.
       let clients = migrations.keys.filter { client in
         stack.model.dependencies(of: client).contains(incident.root)
+          && stack.decisive[client] != nil
       }
       let service =
         migrations[incident.root] == nil && clients.count == 1 ? clients[0] : incident.root
       guard let migration = migrations[service], let line = stack.decisive[incident.root],
-        let error = StatedError(line.evidence), error.kind == .table
+        let name = statedTable(in: line) ?? tableOfDatabase(behind: line)
       else { return nil }
-      let table = error.name.isEmpty ? "its tables" : "the table \(error.name)"
+      let table = name.isEmpty ? "its tables" : "the table \(name)"
       var candidate = Candidate(
         .setup, link: .named, "failure/database-not-prepared", "No migration has created \(table)",
         service: service, confidence: .likely, failureClass: .databaseNotPrepared)
@@ -42,6 +44,27 @@ struct MissingTables: CauseSource {
           migration, of: service, database: databases.count == 1 ? databases.first : nil,
           isRunning: isRunning(service), in: stack.known))
       return candidate
+    }
+  }
+
+  private func statedTable(in line: DecisiveLine) -> String? {
+    guard let error = StatedError(line.evidence), error.kind == .table else { return nil }
+    return error.name
+  }
+
+  /// The table that a database missed just when its client last failed without a reason.
+  private func tableOfDatabase(behind line: DecisiveLine) -> String? {
+    guard line.failureClass == nil, stack.trace(of: line) == nil,
+      let failed = stack.lastError(of: line.service)
+    else { return nil }
+    let errors = stack.model.dependencies(of: line.service).sorted().flatMap { server in
+      stack.errors[server] ?? []
+    }
+    return errors.firstResult { error in
+      guard let table = MissingRelation(error.text), !table.isProbe, let time = error.time,
+        abs(time.seconds(since: failed)) <= HealthPolicy.sameEvent
+      else { return nil }
+      return table.name
     }
   }
 

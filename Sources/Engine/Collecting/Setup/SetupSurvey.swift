@@ -5,6 +5,7 @@ import CauseSources
 import ComposeFile
 import FileMismatches
 import Findings
+import Health
 import Intake
 import LogStream
 import StackModel
@@ -30,10 +31,12 @@ struct SetupSurvey {
     var facts = SetupFacts()
     let readsEnvironment = mayLackVariables
     if readsEnvironment { addEnvironment(to: &facts, workspace) }
+    let unknownToDatabases = tablesUnknownToDatabases
     var paths = facts.templates.values.sorted()
     for service in project.services.prefix(64) where service.product == nil {
       guard let log = logs[service.name] else { continue }
-      let tables = StatedError.missingTables(in: String(decoding: log, as: UTF8.self))
+      let tables =
+        StatedError.missingTables(in: String(decoding: log, as: UTF8.self)) + unknownToDatabases
       if !tables.isEmpty {
         let search = MigrationSearch(
           for: service, in: project, folder, sources: sources(of: service))
@@ -58,6 +61,18 @@ struct SetupSurvey {
       workspace.buildFiles = (workspace.buildFiles ?? []) + members.map(\.name)
     }
     return members
+  }
+
+  /// The missing tables in the logs of the databases, whose clients may log no reason.
+  private var tablesUnknownToDatabases: [String] {
+    let databases = project.services.filter { service in service.product?.isDatabase == true }
+    let lines = databases.prefix(8).flatMap { database in
+      Array(logs[database.name] ?? []).splitAtLineFeeds().map { line in
+        String(decoding: line, as: UTF8.self)
+      }
+    }
+    return lines.compactMap(MissingRelation.init).filter { table in !table.isProbe }.map(\.name)
+      .distinct()
   }
 
   /// The files that a service is built from or mounts, without its tests.

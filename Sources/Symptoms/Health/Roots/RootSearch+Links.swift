@@ -15,6 +15,21 @@ extension RootSearch {
     }
   }
 
+  /// A database lacks a table since its client has not created it; of several, none is singled out.
+  mutating func linkMissingTables() {
+    for server in ordered where server.isUp {
+      guard let symptom = server.symptom, symptom.isMissingTable,
+        MissingRelation(symptom.text) != nil
+      else { continue }
+      let clients = ordered.filter { client in client.dependencies.contains(server.name) }
+      guard clients.count == 1, let client = clients.first else { continue }
+      let onlyFailsWork = client.isUp && client.symptom?.kind != .line
+      if onlyFailsWork || client.symptom?.isMissingTable == true {
+        link(server, to: client, .witness)
+      }
+    }
+  }
+
   mutating func linkSameMessages() {
     var first: [String: TroubledService] = [:]
     for service in ordered {

@@ -19,7 +19,9 @@ enum RootTable {
     .services { $0.linkMembers(by: \.group, within: .infinity) },
     // The engine refuses several starts in the same words.
     .services { $0.linkMembers(by: \.refusal, within: HealthPolicy.minQuiet) },
-    // PostgreSQL logs `relation "items" does not exist`, and its client repeats that.
+    // PostgreSQL logs `relation "items" does not exist`, and its one client repeats that or answers 500.
+    .services { $0.linkMissingTables() },
+    // PostgreSQL logs `too many clients already`, and its client repeats that.
     .services { $0.linkSameMessages() },
     // The proxy itself was stopped.
     .period(.ended) { $0.outage.kind == .down ? $0.outage.front : nil },
