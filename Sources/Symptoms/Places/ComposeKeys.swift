@@ -13,6 +13,16 @@ package struct ComposeKeys {
 
   package func image(_ note: String) -> [Place] { lines("image").map { $0.place(nil, note) } }
 
+  /// The address that the health check asks for.
+  package func healthCheckAddress(_ note: String) -> [Place] {
+    let places = lines("healthcheck.test").compactMap { line -> Place? in
+      let words = line.text.split(whereSeparator: " \"'\\(),]".contains)
+      let address = words.first { word in word.contains("://") || word.hasPrefix("localhost") }
+      return address.map { address in line.place(String(address), note) }
+    }
+    return Array(places.prefix(1))
+  }
+
   package func place(of complaint: Complaint) -> Place? {
     let numbers = { (text: String) in
       text.split { !$0.isNumber && $0 != "." }.compactMap { Int($0) }

@@ -27,8 +27,23 @@ extension ExplainedStack {
     }
   }
 
+  /// Marks the address of a health check whose service does not have that path.
+  private mutating func markRefusedHealthChecks(of stack: ObservedStack, _ places: ServicePlaces) {
+    for (index, cause) in diagnosis.causes.enumerated()
+    where cause.id == "docker/healthcheck-broken" && cause.places.isEmpty {
+      guard let name = cause.service,
+        let refusal = stack.findings.finding(
+          "container/healthcheck-http-error", about: .service(name)),
+        refusal.samples.contains(where: { line in line.text.contains(" 404") })
+      else { continue }
+      diagnosis.entries[index].score.places = places.keys(of: name).healthCheckAddress(
+        "\(name) answers this with 404")
+    }
+  }
+
   /// Adds what the compose files say about each cause: the key that it depends on.
   mutating func addDetails(of stack: ObservedStack, _ places: ServicePlaces) {
+    markRefusedHealthChecks(of: stack, places)
     let explained = Set(diagnosis.causes.filter { $0.confidence > .possible }.map(\.incident))
     for (position, line) in decisive.enumerated().prefix(ServicePlaces.maxServices)
     where !explained.contains(line.service) && line.follows == nil {
