@@ -25,6 +25,8 @@ package struct StateFile: Sendable {
     try NewFile.write(bytes, to: path, isPrivate: true)
   }
 
+  func remove() throws(SystemError) { try FileSystem.removeEntry(path) }
+
   package func write(json value: some Encodable) throws(SystemError) {
     if let data = try? JSONEncoder().encode(value) { try write(data) }
   }

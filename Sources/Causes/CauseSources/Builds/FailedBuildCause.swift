@@ -16,11 +16,17 @@ struct FailedBuildCause: CauseSource {
 
   func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
     // In a saved stack, the containers may be newer than the output.
-    let isCurrent = stack.evidence.engine.inspections.isEmpty || stack.workspace?.isLive == true
+    let hasContainers = !stack.evidence.engine.inspections.isEmpty
+    let isRemembered =
+      stack.evidence.failedBuild?.lines.last?.source.lastPathPart == Evidence.rememberedBuild
+    let isCurrent = !hasContainers || isRemembered || stack.workspace?.isLive == true
     guard let failure = stack.evidence.failedBuild, isCurrent else { return risks }
     var candidate = candidate(of: failure)
     candidate.ground = .failedBuild
-    candidate.cause.incident = incidents.first?.root
+    // An earlier build says nothing about the containers of the other services.
+    candidate.cause.incident = incidents.map(\.root).first { root in
+      !isRemembered || stack.container(of: root) == nil
+    }
     return [candidate]
   }
 

@@ -64,6 +64,7 @@ extension SupportBundle {
         logs: survey.logTails, engine: survey)
       if workspace.site?.hasFiles != false { buildFiles += setup.members(addingTo: &workspace) }
       let failedBuilds = FailedBuildStore(of: local.folder.path, source.environment)
+      if local.images.ids != nil { failedBuilds?.forgetBuilt(in: local.project, workspace) }
       if let output = failedBuilds?.member(for: local.project, workspace) {
         buildFiles.append(output)
       }

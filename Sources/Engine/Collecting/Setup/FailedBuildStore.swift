@@ -66,16 +66,35 @@ package struct FailedBuildStore {
     try? file.write(json: Array(([entry] + entries).distinct(by: \.files).prefix(Self.maxEntries)))
   }
 
-  /// The output that still explains why a project has no container.
+  /// The output that still explains why a service has no container.
   func member(for project: ComposeProject, _ workspace: Workspace) -> CollectedStack.Member? {
-    guard workspace.plan != nil else { return nil }
+    guard workspace.plan != nil || workspace.isWhole else { return nil }
     let entry = entries.first { entry in
-      workspace.services[entry.service]?.lacksImage == true
+      let isAskedFor =
+        workspace.namedService.map { name in name == entry.service }
+        ?? project[service: entry.service]?.isActive
+      return (workspace.plan != nil || isAskedFor == true)
+        && workspace.services[entry.service]?.lacksImage == true
         && entry.files == hash(of: entry.service, in: project)
     }
     return entry.map { entry in
       CollectedStack.Member(
         name: Self.memberName, bytes: Array(entry.output.utf8), content: .kind(.composeOutput))
+    }
+  }
+
+  /// Drops the failures of files that have an image by now, so that none returns when that is removed.
+  func forgetBuilt(in project: ComposeProject, _ workspace: Workspace) {
+    let all = entries
+    let open = all.filter { entry in
+      workspace.services[entry.service]?.lacksImage == true
+        || entry.files != hash(of: entry.service, in: project)
+    }
+    guard open.count < all.count else { return }
+    if open.isEmpty {
+      try? file.remove()
+    } else {
+      try? file.write(json: open)
     }
   }
 
