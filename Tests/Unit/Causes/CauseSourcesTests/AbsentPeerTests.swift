@@ -7,7 +7,7 @@ import Testing
 @testable import Docker
 
 /// A client fails, and a service that it needs has no container.
-@Suite struct AbsentPeerTests {
+struct AbsentPeerTests {
   private func causes(of error: String, about host: String, hasCache: Bool = false) -> [String] {
     var stack = SourceStack(
       "api: {image: shop, environment: {REDIS_URL: 'redis://cache:6379'}}",

@@ -5,7 +5,7 @@ import Intake
 import Testing
 
 /// How one edit of `app.conf` relates to a failure of `api` that began at second 100.
-@Suite struct ChangeTableTests {
+struct ChangeTableTests {
   private static func time(_ second: Int64) -> Timestamp {
     Timestamp(nanoseconds: second * 1_000_000_000)
   }

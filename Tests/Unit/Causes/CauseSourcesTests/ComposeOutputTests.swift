@@ -7,7 +7,7 @@ import Testing
 @testable import Docker
 
 /// Compose itself has printed why nothing started.
-@Suite struct ComposeOutputTests {
+struct ComposeOutputTests {
   private func causes(_ message: String, hasContainer: Bool = false) -> [String] {
     var stack = SourceStack("api: {image: shop}")
     if hasContainer { stack.add("api") }

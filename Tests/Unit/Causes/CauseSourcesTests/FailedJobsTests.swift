@@ -7,7 +7,7 @@ import Testing
 @testable import Docker
 
 /// A service that runs once has ended with an error.
-@Suite struct FailedJobsTests {
+struct FailedJobsTests {
   private func causes(exit: Int, condition: String) -> [String] {
     var stack = SourceStack(
       "migrate: {image: shop}",

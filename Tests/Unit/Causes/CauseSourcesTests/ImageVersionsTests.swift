@@ -6,7 +6,7 @@ import Testing
 @testable import Interpretation
 
 /// An error says which version of an image is needed.
-@Suite struct ImageVersionsTests {
+struct ImageVersionsTests {
   private func candidate(_ error: String) -> Candidate? {
     var stack = SourceStack("app: {image: 'wiki:3.1'}", "store: {image: 'vault:1.9.0'}")
     stack.fail("app", error)

@@ -7,7 +7,7 @@ import Testing
 @testable import CauseSources
 
 /// A failed import is compared with the manifest, the build and the mounts.
-@Suite struct MissingDependenciesTests {
+struct MissingDependenciesTests {
   private static let installing = "RUN npm ci --omit=dev; pip3 install .; bundle; composer i"
 
   private func title(

@@ -3,7 +3,7 @@ import Testing
 
 @testable import CauseSources
 
-@Suite struct ObservedCauseTests {
+struct ObservedCauseTests {
   @Test(arguments: ComposeState.allCases)
   func aStateHasASummary(state: ComposeState) { #expect(!state.summary.isEmpty) }
 

@@ -9,7 +9,7 @@ import Testing
 @testable import Interpretation
 
 /// A stack trace leads to a file of the project.
-@Suite struct OwnCodeTests {
+struct OwnCodeTests {
   private func stack(_ settings: String) -> SourceStack {
     var stack = SourceStack("api: {\(settings)}")
     stack.add("api", exit: 1)

@@ -8,7 +8,7 @@ import Testing
 @testable import Docker
 
 /// The files were edited, and a container still has the old settings.
-@Suite struct PendingEditsTests {
+struct PendingEditsTests {
   private func candidates(error: String) -> [Candidate] {
     var stack = SourceStack("api: {image: shop, environment: {DB_HOST: db}}")
     stack.add("api") { $0.environment = ["DB_HOST=olddb"] }

@@ -7,7 +7,7 @@ import Testing
 @testable import Docker
 
 /// Python misses a module that may be a file of the project.
-@Suite struct ProjectModulesTests {
+struct ProjectModulesTests {
   @Test(arguments: [
     ("src/tasks.py", true), ("src/tasks/__init__.py", true), ("src/shop/tasks.py", false),
   ])

@@ -7,7 +7,7 @@ import Testing
 @testable import Docker
 
 /// Compose does not accept the files.
-@Suite struct RefusedFilesTests {
+struct RefusedFilesTests {
   private func stack(isAccepted: Bool?) -> SourceStack {
     var stack = SourceStack("api:", "  image: shop", "  enviroment: {A: b}")
     stack.workspace?.isAccepted = isAccepted

@@ -7,7 +7,7 @@ import Testing
 @testable import Docker
 
 /// A project has no container, and something may keep compose from creating one.
-@Suite struct StartObstaclesTests {
+struct StartObstaclesTests {
   private func causes(_ change: (inout Workspace) -> Void) -> [String] {
     let stack = SourceStack(
       "api: {image: shop, container_name: shop-api, networks: [edge]}",

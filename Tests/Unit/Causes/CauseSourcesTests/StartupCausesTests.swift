@@ -7,7 +7,7 @@ import Testing
 @testable import Docker
 
 /// A program runs on without what it could not set up before its peer was ready.
-@Suite struct StartupCausesTests {
+struct StartupCausesTests {
   private func causes(missing: String) -> [String] {
     var stack = SourceStack("api: {image: shop}", "broker: {image: rabbitmq}")
     stack.add("api")

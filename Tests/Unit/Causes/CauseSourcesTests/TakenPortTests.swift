@@ -7,7 +7,7 @@ import Testing
 @testable import Docker
 
 /// A start has failed at a port of the host.
-@Suite struct TakenPortTests {
+struct TakenPortTests {
   private func causes(heldPort: String) -> [String] {
     var stack = SourceStack("web: {image: nginx, ports: ['8080:80']}")
     stack.add("web", exit: 128)

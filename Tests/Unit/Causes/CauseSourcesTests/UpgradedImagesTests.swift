@@ -7,7 +7,7 @@ import Testing
 @testable import Docker
 
 /// A service fails after its image was replaced; its volume is older than the image.
-@Suite struct UpgradedImagesTests {
+struct UpgradedImagesTests {
   private static let day = 86_400
 
   /// The image was built thirty days ago; `tagged` is the second of its pull, if the engine notes it.

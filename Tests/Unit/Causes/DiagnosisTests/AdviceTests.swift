@@ -5,7 +5,7 @@ import Testing
 @testable import Diagnosis
 
 /// How a report combines a diagnosis with the advice on it.
-@Suite struct AdviceTests {
+struct AdviceTests {
   /// A diagnosis of one cause in `app`, whose remedy may change a setting of another service.
   private static func diagnosis(changing service: String?, isServiceCertain: Bool = false)
     -> StackDiagnosis

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Diagnosis
 
-@Suite struct CauseFileTests {
+struct CauseFileTests {
   private static func read(_ text: String) throws -> Cause {
     try CauseFile.read(Array(text.utf8), id: "db/down", path: "causes/db/down.yaml")
   }

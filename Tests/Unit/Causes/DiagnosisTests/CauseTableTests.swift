@@ -4,7 +4,7 @@ import Testing
 
 @testable import Diagnosis
 
-@Suite struct CauseTableTests {
+struct CauseTableTests {
   private static func candidate(
     _ ground: CauseGround, in incident: String? = "api", link: Candidate.Link? = .sameClass,
     _ failureClass: FailureClass? = nil

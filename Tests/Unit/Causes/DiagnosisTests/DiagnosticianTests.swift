@@ -4,7 +4,7 @@ import Testing
 
 @testable import Diagnosis
 
-@Suite struct DiagnosticianTests {
+struct DiagnosticianTests {
   private static func cause(_ id: String, _ text: String) throws -> Cause {
     try CauseFile.read(Array(("title: \(id)\n" + text).utf8), id: id, path: "\(id).yaml")
   }

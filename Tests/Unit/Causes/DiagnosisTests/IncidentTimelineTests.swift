@@ -3,7 +3,7 @@ import Testing
 
 @testable import Diagnosis
 
-@Suite struct IncidentTimelineTests {
+struct IncidentTimelineTests {
   private static func cause(_ id: String, _ text: String) throws -> Cause {
     try CauseFile.read(Array(("title: \(id)\n" + text).utf8), id: id, path: "\(id).yaml")
   }

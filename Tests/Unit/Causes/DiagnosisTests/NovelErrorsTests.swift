@@ -5,7 +5,7 @@ import Testing
 @testable import Diagnosis
 
 /// When lines that a good run did not write keep a stack from being called healthy.
-@Suite struct NovelErrorsTests {
+struct NovelErrorsTests {
   private static func assessment(
     count: Int, severity: Severity, isUnexplained: Bool
   ) -> Assessment {

@@ -5,7 +5,7 @@ import Testing
 @testable import Diagnosis
 
 /// What is still open after scoring: absent findings, missing inputs and the next check.
-@Suite struct OpenQuestionTests {
+struct OpenQuestionTests {
   private static func cause(_ id: String, _ text: String) throws -> Cause {
     try CauseFile.read(Array(("title: \(id)\n" + text).utf8), id: id, path: "\(id).yaml")
   }

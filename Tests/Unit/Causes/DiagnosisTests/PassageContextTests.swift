@@ -3,7 +3,7 @@ import Testing
 
 @testable import Diagnosis
 
-@Suite struct PassageTextTests {
+struct PassageTextTests {
   private static var text: PassageContext {
     let finding = Finding(
       id: "db/f", kind: .log, severity: .info, title: "t", subject: .service("web"),

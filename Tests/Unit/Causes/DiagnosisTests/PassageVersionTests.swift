@@ -3,7 +3,7 @@ import Testing
 
 @testable import Diagnosis
 
-@Suite struct PassageVersionTests {
+struct PassageVersionTests {
   @Test(arguments: [("postgres", true), ("weaviate", false)])
   func onlyTheVersionOfTheCausesProductCounts(product: String, holds: Bool) {
     let products = ["weaviate": ["1.32.0"], "postgres": ["16.1.0"]]

@@ -3,7 +3,7 @@ import Testing
 @testable import Diagnosis
 
 /// Which commands may be offered as a next check.
-@Suite struct ReadOnlyCommandTests {
+struct ReadOnlyCommandTests {
   @Test(
     arguments: [
       "docker compose ps -a",

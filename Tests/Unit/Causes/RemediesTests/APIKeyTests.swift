@@ -5,7 +5,7 @@ import Testing
 @testable import Diagnosis
 @testable import Remedies
 
-@Suite struct APIKeyTests {
+struct APIKeyTests {
   private static var scope: StepScope {
     var service = DeployedService("db")
     service.container = "shop-db-1"

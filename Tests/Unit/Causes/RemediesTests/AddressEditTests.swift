@@ -3,7 +3,7 @@ import Findings
 import Remedies
 import Testing
 
-@Suite struct AddressEditTests {
+struct AddressEditTests {
   private static func proxied(_ configuration: String, listening: Int = 8000) -> PlannedStack {
     var stack = PlannedStack(
       """

@@ -5,7 +5,7 @@ import Remedies
 import StackModel
 import Testing
 
-@Suite struct AutomaticRemedyTests {
+struct AutomaticRemedyTests {
   private static func remedy(image: String = "api", _ change: (inout PlannedStack) -> Void)
     -> Remedy
   {

@@ -7,7 +7,7 @@ import Testing
 @testable import Remedies
 
 /// A remedy changes the part of a setting that is wrong, and nothing beside it.
-@Suite struct ChangedSettingTests {
+struct ChangedSettingTests {
   @Test(
     arguments: [
       ("postgres", "postgres:14"), ("postgres:latest", "postgres:14"),

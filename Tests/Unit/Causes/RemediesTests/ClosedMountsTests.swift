@@ -3,7 +3,7 @@
 @testable import StackModel
 import Testing
 
-@Suite struct ClosedMountsTests {
+struct ClosedMountsTests {
   typealias Mount = DeployedService.Mount
 
   /// A mount for user 1000; with an owner, a check has seen it.

@@ -1,7 +1,7 @@
 import Remedies
 import Testing
 
-@Suite struct ContainerChangesTests {
+struct ContainerChangesTests {
   @Test(arguments: [
     "/app/shop.db", "/tmp/topics/orders-0/00000000.log", "/etc/letsencrypt/live/key.pem",
     "/app/cache/uploads.zip", "/work/Main.java", "/app/server.log", "/var/log/app/payments",

@@ -4,7 +4,7 @@ import StackModel
 import Testing
 import YAML
 
-@Suite struct ContainerOperationTests {
+struct ContainerOperationTests {
   private static func invocation(_ labels: [String: String]) -> ComposeInvocation? {
     let known = [
       "project": "shop", "project.working_dir": "/srv", "project.config_files": "/srv/compose.yaml",

@@ -4,7 +4,7 @@ import Findings
 @testable import Remedies
 import Testing
 
-@Suite struct GentleOperationTests {
+struct GentleOperationTests {
   @Test(arguments: [
     ("/etc/nginx/conf.d/a.conf", "running", true), ("/etc/nginx/conf.d/a.conf", "exited", false),
     ("/templates/a.conf", "running", false),

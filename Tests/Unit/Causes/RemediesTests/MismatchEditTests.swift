@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// A wrong value is put right wherever it is written.
-@Suite struct MismatchEditTests {
+struct MismatchEditTests {
   /// The files after the edit for their first mismatch, which needs no log line to be a cause.
   private static func repaired(_ files: [String: String]) throws -> [String: String] {
     var stack = PlannedStack("")

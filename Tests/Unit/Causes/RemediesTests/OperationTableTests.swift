@@ -8,7 +8,7 @@ import StackModel
 import Testing
 
 /// The rows of the table of operations, each with a case that `--yes` covers and one that it does not.
-@Suite struct OperationTableTests {
+struct OperationTableTests {
   /// A service `it`, and a client of it where one is given.
   private struct Case {
     var settings: String

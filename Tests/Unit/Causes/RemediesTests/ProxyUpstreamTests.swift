@@ -5,7 +5,7 @@ import StackModel
 import Testing
 
 /// The edit of a network needs the finding that a proxy and its upstream share none.
-@Suite struct ProxyUpstreamTests {
+struct ProxyUpstreamTests {
   @Test(arguments: [
     ("traefik", "  - url: \"http://web:80\"", true), ("traefik", "# url: http://web:80", false),
     ("caddy", "reverse_proxy /api/* web:80 {", true), ("caddy", "redir http://web:80", false),

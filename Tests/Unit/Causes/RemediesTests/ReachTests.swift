@@ -7,7 +7,7 @@ import StackModel
 import TestSupport
 import Testing
 
-@Suite struct ReachTests {
+struct ReachTests {
   private static let wrongURL = "REDIS_URL: redis://localhost:6379"
 
   /// A failing `app` with its server, and further services.

@@ -5,7 +5,7 @@ import Testing
 @testable import Diagnosis
 @testable import Remedies
 
-@Suite struct RemedyWriterTests {
+struct RemedyWriterTests {
   private static func commands(_ steps: StepTemplate..., file: String? = nil) -> [String?] {
     var base = EvidenceBase(findings: FindingSet([]))
     base.stack = Deployment(services: [DeployedService("db")])

@@ -4,7 +4,7 @@ import Testing
 @testable import Diagnosis
 @testable import Remedies
 
-@Suite struct ServiceCommandsTests {
+struct ServiceCommandsTests {
   private static func command(_ name: String, _ change: (inout DeployedService) -> Void) -> String?
   {
     var service = DeployedService("db")

@@ -4,7 +4,7 @@ import Testing
 @testable import Diagnosis
 @testable import Remedies
 
-@Suite struct StepTextTests {
+struct StepTextTests {
   private static func scope(_ name: String) -> StepScope {
     var service = DeployedService("db")
     service.isComposed = true

@@ -5,7 +5,7 @@ import Testing
 @testable import Diagnosis
 @testable import Remedies
 
-@Suite struct StepWriterTests {
+struct StepWriterTests {
   private static func stack(composed: Bool = true) -> Deployment {
     var services = [DeployedService("db"), DeployedService("app")]
     services[0].product = "postgres"

@@ -4,7 +4,7 @@ import StackModel
 import Testing
 
 /// A correction needs an answer if it leads a client to another server, database or user.
-@Suite struct TargetChangeTests {
+struct TargetChangeTests {
   private static let database =
     "db: {image: postgres, environment: {POSTGRES_PASSWORD: Right-one-7, POSTGRES_DB: tenant_a}}"
 

@@ -5,7 +5,7 @@ import Testing
 @testable import Diagnosis
 @testable import Remedies
 
-@Suite struct UnsavedDataTests {
+struct UnsavedDataTests {
   private static let fix = SettingChange(
     service: "db", path: "environment.DATA", value: "/volume")
 

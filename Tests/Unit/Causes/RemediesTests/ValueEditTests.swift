@@ -6,7 +6,7 @@ import Testing
 
 @testable import Diagnosis
 
-@Suite struct ValueEditTests {
+struct ValueEditTests {
   private static func login(server: String, client: String) -> Remedy {
     PlannedStack(
       """

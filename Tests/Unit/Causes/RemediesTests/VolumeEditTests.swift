@@ -7,7 +7,7 @@ import Remedies
 import StackModel
 import Testing
 
-@Suite struct VolumeEditTests {
+struct VolumeEditTests {
   private static func remedy(mounting volumes: String, files: [String], missing: String) -> Remedy {
     var stack = PlannedStack(
       "app: {image: app, volumes: [\(volumes)]}",

@@ -5,7 +5,7 @@ import Findings
 @testable import StackModel
 import Testing
 
-@Suite struct WorkaroundTests {
+struct WorkaroundTests {
   @Test(arguments: [("POST /login", 413, true), ("POST /login", 504, true), ("GET /", 413, false)])
   func aLimitIsNoFaultIfTheFailingRouteHasSucceeded(served: String, status: Int, isWorkaround: Bool)
   {

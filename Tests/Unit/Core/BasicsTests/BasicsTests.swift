@@ -1,7 +1,7 @@
 import Basics
 import Testing
 
-@Suite struct BasicsTests {
+struct BasicsTests {
   @Test(
     arguments: [(1970, 1, 1, 0), (1969, 12, 31, -1), (2000, 2, 29, 11_016), (2100, 3, 1, 47_541)]
       as [(Int64, Int64, Int64, Int64)])

@@ -2,7 +2,7 @@ import Basics
 import Foundation
 import Testing
 
-@Suite struct UnifiedDiffTests {
+struct UnifiedDiffTests {
   private static let original = (1...16).map { number in
     number.isMultiple(of: 4) ? "PASSWORD: s\(number)\n" : "line \(number)\n"
   }.joined()

@@ -2,7 +2,7 @@ import Findings
 import TestSupport
 import Testing
 
-@Suite struct ActivityTests {
+struct ActivityTests {
   /// A request if it has a status, else an error line.
   private struct Entry {
     var second: Int?

@@ -2,7 +2,7 @@
 import Foundation
 import Testing
 
-@Suite struct ErrorGroupsTests {
+struct ErrorGroupsTests {
   private func activity(_ hashes: some Sequence<UInt64>, family: UInt64? = nil) -> Activity {
     var activity = Activity()
     for (line, hash) in zip(1..., hashes) {

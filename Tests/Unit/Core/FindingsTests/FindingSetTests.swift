@@ -1,7 +1,7 @@
 import Findings
 import Testing
 
-@Suite struct FindingSetTests {
+struct FindingSetTests {
   private static func finding(_ id: String, _ service: String, second: Int64, _ value: String)
     -> Finding
   {

@@ -2,7 +2,7 @@ import Findings
 import Foundation
 import Testing
 
-@Suite struct IntervalCountsTests {
+struct IntervalCountsTests {
   private static func counts(_ seconds: some Sequence<Int>) -> IntervalCounts {
     var counts = IntervalCounts()
     for second in seconds {

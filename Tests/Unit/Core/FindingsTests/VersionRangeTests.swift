@@ -1,7 +1,7 @@
 import Findings
 import Testing
 
-@Suite struct VersionRangeTests {
+struct VersionRangeTests {
   @Test(
     arguments: [
       (">=1.25.0 <1.31.17", "1.25", true),

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Platform
 
-@Suite struct InvokingUserTests {
+struct InvokingUserTests {
   @Test(
     arguments: [(["SUDO_UID": "1000"], 1000), (["SUDO_UID": "0"], nil), (["HOME": "/"], nil)]
       as [([String: String], UInt32?)])

@@ -3,7 +3,7 @@ import Platform
 import Testing
 
 /// A file is replaced whole or not at all.
-@Suite struct NewFileTests {
+struct NewFileTests {
   private static func withFile(_ body: (URL, URL) throws -> Void) throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: "new-\(UUID())")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

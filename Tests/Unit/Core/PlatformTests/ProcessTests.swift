@@ -2,7 +2,7 @@ import Testing
 
 @testable import Platform
 
-@Suite struct ProcessTests {
+struct ProcessTests {
   private let batch = ProcessBatch(environment: ["PATH": "/usr/bin:/bin"])
   /// More than a pipe holds.
   private let large = [UInt8](repeating: 0x61, count: 3 << 20)

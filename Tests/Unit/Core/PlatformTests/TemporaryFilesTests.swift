@@ -3,7 +3,7 @@ import Platform
 import Testing
 
 /// A signal that ends the process leaves no draft behind.
-@Suite struct TemporaryFilesTests {
+struct TemporaryFilesTests {
   /// A folder of the child process of an exit test, which its parent finds by its own process id.
   private static func folder(of parent: Int32, _ name: String) -> String {
     FileManager.default.temporaryDirectory.path + "/signal-\(parent)-\(name)"

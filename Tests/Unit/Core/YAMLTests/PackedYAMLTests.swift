@@ -1,7 +1,7 @@
 import Testing
 import YAML
 
-@Suite struct PackedYAMLTests {
+struct PackedYAMLTests {
   private static let yaml = "title: 'x'\nmore: y\nlist:\n  - z\n  - {title: '1'}"
   private static let packed: StaticString =
     "mACEtitleADqAAxDmoreBDpBAyDlistCVsDBpDAzmEAEtitleEDqEA1"

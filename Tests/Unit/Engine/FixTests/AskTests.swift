@@ -5,7 +5,7 @@ import Testing
 @testable import TriageCLI
 
 /// `--ask` for a report; the model is a shell script that keeps its prompts.
-@Suite struct AskTests {
+struct AskTests {
   private let folder: TemporaryFolder
   private var root: String { folder.url.path() }
   private var prompts: String? { try? String(contentsOfFile: root + "/prompts", encoding: .utf8) }

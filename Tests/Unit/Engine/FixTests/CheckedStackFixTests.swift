@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// From the files of a bundle to the script, with the shipped causes.
-@Suite struct CheckedStackFixTests {
+struct CheckedStackFixTests {
   private static func script(_ files: [String: String]) throws -> String {
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Edits that are written from a bundle's files, and made in the real ones.
-@Suite struct EditListTests {
+struct EditListTests {
   private static func writer(_ before: String, _ after: String, env: String = "") -> EditListWriter
   {
     EditListWriter(

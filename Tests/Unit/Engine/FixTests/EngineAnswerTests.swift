@@ -3,7 +3,7 @@ import Testing
 
 @testable import TriageCLI
 
-@Suite struct EngineAnswerTests {
+struct EngineAnswerTests {
   /// The script for a bundle of one container.
   private static func fix(
     _ container: String, log: String, unanswered: String = "", _ options: String...

@@ -1,7 +1,7 @@
 @testable import Fixing
 import Testing
 
-@Suite struct ExecProcessesTests {
+struct ExecProcessesTests {
   @Test(arguments: [
     ("30 9 python3 load.py", true), ("30 9 python3", true), ("30 10 python3 load.py", false),
     ("30 9 /bin/sh -c python3 check.py || exit 1", false), ("30 9 python3 check.py", false),

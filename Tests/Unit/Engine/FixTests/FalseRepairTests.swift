@@ -9,7 +9,7 @@ import Testing
 @testable import StackModel
 
 /// The review of diffs from outside; all answers are scripted, and no model is asked.
-@Suite struct FalseRepairTests {
+struct FalseRepairTests {
   private static let files: [String: String] = [
     "compose.yaml": """
     services:

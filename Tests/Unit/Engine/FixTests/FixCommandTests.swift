@@ -7,7 +7,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite struct FixCommandTests {
+struct FixCommandTests {
   private static func fix(_ arguments: [String]) -> CommandLineProgram.Outcome {
     let terminal = Terminal(environment: [:], outputIsTerminal: false)
     return FixCommand.run(

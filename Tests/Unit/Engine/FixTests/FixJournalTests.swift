@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite struct FixJournalTests {
+struct FixJournalTests {
   private let folder: TemporaryFolder
   private let journal: FixJournal
   private var path: String { folder.url.appending(path: "a.conf").path() }

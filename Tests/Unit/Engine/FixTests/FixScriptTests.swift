@@ -4,7 +4,7 @@ import Basics
 import Redaction
 import Testing
 
-@Suite struct FixScriptTests {
+struct FixScriptTests {
   private static func remedy(_ cause: String, _ commands: String?...) -> Remedy {
     var edit = Remedy.Step("Edit")
     edit.kind = .edit

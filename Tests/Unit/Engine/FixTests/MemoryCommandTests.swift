@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 @testable import TriageCLI
 
-@Suite struct MemoryCommandTests {
+struct MemoryCommandTests {
   private let folder: TemporaryFolder
   private let journal: FixJournal
 

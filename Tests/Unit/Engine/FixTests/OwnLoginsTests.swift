@@ -5,7 +5,7 @@ import Testing
 @testable import Collecting
 @testable import Docker
 
-@Suite struct OwnLoginsTests {
+struct OwnLoginsTests {
   private let folder: TemporaryFolder
   private let logins: OwnLogins
   private var container = ContainerInspection()

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Fixing
 
-@Suite struct PatchTests {
+struct PatchTests {
   private static let header = "--- a/f\n+++ b/f\n@@ -70,9 +70,2 @@\n"
   private static let secret = "kq7-walnut-93xv"
 

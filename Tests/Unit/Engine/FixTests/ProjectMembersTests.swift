@@ -7,7 +7,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite struct ProjectMembersTests {
+struct ProjectMembersTests {
   private static func members(_ volume: String, _ files: [String: String], more: String = "") throws
     -> [SupportBundle.Member]
   {

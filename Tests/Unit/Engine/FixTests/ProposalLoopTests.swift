@@ -4,7 +4,7 @@ import Testing
 @testable import Fixing
 
 /// The turns of the rules and another author, whose proposals are scripted.
-@Suite struct ProposalLoopTests {
+struct ProposalLoopTests {
   private final class Script: Proposer {
     var remedies: [Remedy]
     var notes: [String] = []

@@ -6,7 +6,7 @@ import Remedies
 import TestSupport
 import Testing
 
-@Suite struct RepairEngineTests {
+struct RepairEngineTests {
   private typealias Site = FakeRepairSite
 
   private static func site(seed: UInt64) throws -> Site {

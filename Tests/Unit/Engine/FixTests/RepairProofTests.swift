@@ -8,7 +8,7 @@ import Testing
 @testable import Findings
 @testable import Fixing
 
-@Suite struct RepairProofTests {
+struct RepairProofTests {
   private static let change = Timestamp(nanoseconds: 100_000_000_000)
 
   /// One look at the service `app`; a broken one is before the change, and any other after it.

@@ -8,7 +8,7 @@ import TestSupport
 import Testing
 
 /// The review against a `docker` that is a shell script, for answers that no engine gives on demand.
-@Suite struct RepairReviewTests {
+struct RepairReviewTests {
   /// The obstacles to a new container of `api`; `answers` are cases that go before the usual ones.
   private static func kinds(
     _ answers: String = "", settings: String = "mem_limit: 64", isStrict: Bool = true

@@ -24,7 +24,7 @@ final class FakeImages: ImageKeeping {
   func id(of name: String) -> String? { ids[name] }
 }
 
-@Suite struct RollbackTests {
+struct RollbackTests {
   private static func site(_ text: String, _ action: ContainerOperation.Action = .recreate(.built))
     throws -> FakeRepairSite
   {

@@ -2,7 +2,7 @@
 @testable import Fixing
 import Testing
 
-@Suite struct ScriptPlanTests {
+struct ScriptPlanTests {
   private let remedy = FakeRepairSite.remedy("right\n")
 
   private func diagnosis() throws -> FixDiagnosis {

@@ -8,7 +8,7 @@ import Testing
 @testable import Collecting
 
 /// A project's folder shows what its first start needs.
-@Suite struct SetupSurveyTests {
+struct SetupSurveyTests {
   private let folder: TemporaryFolder
   private let project: ComposeProject
 

@@ -3,7 +3,7 @@ import Testing
 @testable import Live
 
 /// Every command that is given to the engine.
-@Suite struct DockerInvocationTests {
+struct DockerInvocationTests {
   @Test(
     arguments: [
       (.version, ["version", "--format", "{{.Server.Version}}"]),

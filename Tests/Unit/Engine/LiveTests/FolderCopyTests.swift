@@ -3,7 +3,7 @@ import Live
 import Testing
 
 /// The ends of files, from a stand-in for `docker cp` that packs its folder `data`.
-@Suite struct FolderCopyTests {
+struct FolderCopyTests {
   private static let pack =
     #"cd "$(dirname "$0")"; COPYFILE_DISABLE=1 tar --format=pax -cf - data"#
 

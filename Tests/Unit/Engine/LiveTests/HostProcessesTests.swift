@@ -4,7 +4,7 @@ import Testing
 @testable import Docker
 @testable import Live
 
-@Suite struct HostProcessesTests {
+struct HostProcessesTests {
   private let folder: TemporaryFolder
 
   init() throws { folder = try TemporaryFolder() }

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Live
 
-@Suite struct LogStampTests {
+struct LogStampTests {
   private static func read(_ text: String) -> Int64? {
     Array(text.utf8).withUnsafeBytes { LogStamp.nanoseconds($0) }
   }

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Live
 
-@Suite struct LogTailLimitTests {
+struct LogTailLimitTests {
   @Test(arguments: [("", 10), ("a\nbb\nccc\n", 4), ("a\nbb\nccc\n", 100), ("abcdef", 3)])
   func theNewestLinesAreKept(text: String, limit: Int) {
     var bytes = Array(text.utf8)

@@ -4,7 +4,7 @@ import Testing
 @testable import Live
 
 /// Reading goes on without a gap and without a line twice.
-@Suite struct ResumeWindowTests {
+struct ResumeWindowTests {
   private static func line(_ milliseconds: Int64, _ text: String) -> [UInt8] {
     let time = Timestamp(nanoseconds: 1_790_000_000_000_000_000 + milliseconds * 1_000_000)
     let stamp = time.description

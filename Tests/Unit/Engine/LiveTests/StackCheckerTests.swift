@@ -7,7 +7,7 @@ import Testing
 @testable import Live
 
 /// The checks against a stand-in for `docker` whose containers have the files of a folder.
-@Suite struct StackCheckerTests {
+struct StackCheckerTests {
   private let folder: TemporaryFolder
   private var container = ContainerInspection()
 

@@ -4,7 +4,7 @@ import Testing
 @testable import Docker
 
 /// The readings of a container of which this machine shows nothing.
-@Suite struct StackReaderTests {
+struct StackReaderTests {
   private func read(_ engine: ScriptedEngine, allowsExec: Bool = true, refusing: Set<String> = [])
     -> StackReader.Result
   {

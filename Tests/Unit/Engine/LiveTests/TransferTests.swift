@@ -1,7 +1,7 @@
 import Live
 import Testing
 
-@Suite struct TransferTests {
+struct TransferTests {
   @Test(arguments: [0, 3])
   func aProgramThatClosesItsOutputEarlyEndsWithItsOwnStatus(status: Int) {
     let program = DockerProgram(environment: ["LOGTRIAGE_DOCKER": "/bin/sh"])

@@ -5,7 +5,7 @@ import Testing
 @testable import Live
 
 /// The containers of a watch, by made-up events and inspections.
-@Suite struct WatchedStackTests {
+struct WatchedStackTests {
   private static func time(_ second: Double) -> Timestamp {
     Timestamp(nanoseconds: 1_767_323_040_000_000_000 + Int64(second * 1e9))
   }

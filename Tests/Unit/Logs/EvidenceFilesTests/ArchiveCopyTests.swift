@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// A packed archive with many large members is unpacked once, not once for each member.
-@Suite struct ArchiveCopyTests {
+struct ArchiveCopyTests {
   private static func text(_ number: Int) -> String {
     String(repeating: "a line of log \(number)\n", count: 5000)
   }

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// What is cut off is read as far as it goes, and the damage is never silent.
-@Suite struct DamagedArchiveTests {
+struct DamagedArchiveTests {
   private static let logs: [String: String] = ["a.log": "first\nsecond\n", "b.log": "third\n"]
 
   /// The bytes of the file `x` that a command makes of the logs.

@@ -4,7 +4,7 @@ import Platform
 import TestSupport
 import Testing
 
-@Suite struct FollowedFileTests {
+struct FollowedFileTests {
   @Test(arguments: [
     ("echo three >> a.log", "three\n"),
     ("echo a much longer first line > a.log", "a much longer first line\n"),

@@ -2,7 +2,7 @@ import Testing
 
 @testable import EvidenceFiles
 
-@Suite struct PlainTextTests {
+struct PlainTextTests {
   private static func wide(_ text: String, isBigEndian: Bool) -> [UInt8] {
     ("\u{FEFF}" + text).utf16.flatMap { unit in
       let (high, low) = (UInt8(unit >> 8), UInt8(unit & 0xFF))

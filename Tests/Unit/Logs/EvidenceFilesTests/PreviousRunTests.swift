@@ -2,7 +2,7 @@ import EvidenceFiles
 import Testing
 
 /// The log of an earlier run is the oldest part of its service's log.
-@Suite struct PreviousRunTests {
+struct PreviousRunTests {
   private func groups(_ paths: [String]) -> [[String]] {
     RotatedSet.groups(of: paths.sorted().map { EvidenceEntry(path: $0, bytes: []) })
       .map { $0.map(\.path) }

@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 /// Archives that the program `tar` reads.
-@Suite struct TarWriterTests {
+struct TarWriterTests {
   @Test(arguments: [0, 1, 511, 512, 513, 70_000], [5, 100, 101, 240])
   func tarReadsWhatIsWritten(size: Int, nameLength: Int) throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: "tar-\(UUID())")

@@ -2,7 +2,7 @@
 import LogStream
 import Testing
 
-@Suite struct UTF16SourceTests {
+struct UTF16SourceTests {
   /// Converts big-endian units that arrive in two reads.
   private func text(of units: [UInt16], cutAt cut: Int) throws -> [UInt8] {
     let bytes = units.flatMap { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }

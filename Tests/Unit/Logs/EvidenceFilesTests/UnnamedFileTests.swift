@@ -4,7 +4,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite struct UnnamedFileTests {
+struct UnnamedFileTests {
   @Test func itsSourcesAreIndependentAndNoNameStays() throws {
     let folder = try TemporaryFolder()
     var chunks: [[UInt8]] = [[1, 2], [3]]

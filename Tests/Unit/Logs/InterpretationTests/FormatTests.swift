@@ -2,7 +2,7 @@ import Interpretation
 import Rules
 import Testing
 
-@Suite struct FormatTests {
+struct FormatTests {
   private static func library(_ format: String) -> RuleLibrary {
     let file = PatternFile(path: "a.yaml", id: "a", bytes: Array("formats:\n  - \(format)\n".utf8))
     return RuleLibrary([PatternFolder([file], isOfProject: true)])

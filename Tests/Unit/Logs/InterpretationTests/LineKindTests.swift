@@ -4,7 +4,7 @@ import LogStream
 import TestSupport
 import Testing
 
-@Suite struct LineKindTests {
+struct LineKindTests {
   /// The hash as stored parts and good states have it, written for clarity.
   private static func storedShape(_ line: [UInt8]) -> UInt64 {
     let words = line.prefix(240).prefix { $0 != 0x0A }

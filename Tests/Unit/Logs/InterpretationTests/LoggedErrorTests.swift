@@ -3,7 +3,7 @@ import Interpretation
 import LogStream
 import Testing
 
-@Suite struct LoggedErrorTests {
+struct LoggedErrorTests {
   private let interpreter = TextInterpreter()
 
   private func error(_ text: String) -> LoggedError? {

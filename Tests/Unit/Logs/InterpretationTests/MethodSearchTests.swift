@@ -2,7 +2,7 @@
 import LogStream
 import Testing
 
-@Suite struct MethodSearchTests {
+struct MethodSearchTests {
   @Test(arguments: [" GET", "[PUT] /a", "_DELETE /a 200"])
   func aMethodIsFoundAtAnyOffset(rest: String) {
     for length in 0..<24 {

@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// A reader remembers kinds and errors for speed, which must not change any event.
-@Suite struct RememberedReadingTests {
+struct RememberedReadingTests {
   private struct Reading: Equatable {
     let kind: UInt64
     let level: LineLevel

@@ -2,7 +2,7 @@ import Findings
 import Interpretation
 import Testing
 
-@Suite struct TrafficTests {
+struct TrafficTests {
   private static let front = "10.0.0.1 - - [05/Jan/2026:10:00:00 +0000] "
 
   private func events(_ lines: [String]) -> [EventSummary] {

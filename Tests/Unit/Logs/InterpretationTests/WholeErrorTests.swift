@@ -3,7 +3,7 @@ import LogStream
 import Rules
 import Testing
 
-@Suite struct WholeErrorTests {
+struct WholeErrorTests {
   private static let note = "2026-01-01 10:00:00 INFO stored a cart"
 
   private static let errors: [[String]] = [

@@ -5,7 +5,7 @@ import Rules
 import TestSupport
 import Testing
 
-@Suite struct WorkTests {
+struct WorkTests {
   private static func request(_ line: String) -> LoggedWork<String>? { work([line]).first }
 
   private static func work(_ lines: [String]) -> [LoggedWork<String>] {

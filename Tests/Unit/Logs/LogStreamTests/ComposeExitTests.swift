@@ -1,7 +1,7 @@
 import LogStream
 import Testing
 
-@Suite struct ComposeExitTests {
+struct ComposeExitTests {
   @Test(arguments: ["", "\r\u{1B}[K", "shop-", "shop_"])
   func namesItsContainerAndStatus(front: String) {
     let exit = "\(front)api-1 exited with code 3 (restarting)".withByteText(ComposeExit.init)

@@ -3,7 +3,7 @@ import LogStream
 import Testing
 
 /// Other line ends and UTF-16 without a byte order mark are read as UTF-8 with line feeds.
-@Suite struct EncodingTests {
+struct EncodingTests {
   static func wide(_ text: String) -> [UInt8] {
     text.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }
   }

@@ -2,7 +2,7 @@ import LogStream
 import TestSupport
 import Testing
 
-@Suite struct HeaderlessLogTests {
+struct HeaderlessLogTests {
   @Test(arguments: [("    2026-01-01T10:00:00.000Z [INFO]  second", 2), ("    2026 rows", 1)])
   func anIndentedLineBeginsARecordOnlyWithDateAndLevel(line: String, records: Int) throws {
     var count = 0

@@ -2,7 +2,7 @@
 import Testing
 
 /// A record beyond the limits loses its middle, not its end.
-@Suite struct LongRecordTests {
+struct LongRecordTests {
   private static func frames(_ line: String, _ count: Int = 1200) -> String {
     String(repeating: line + "\n", count: count)
   }

@@ -1,7 +1,7 @@
 import LogStream
 import Testing
 
-@Suite struct ProgramHeaderTests {
+struct ProgramHeaderTests {
   private static let tenOClock: Int64 = 1_767_607_200_000_000_000
 
   @Test(arguments: [

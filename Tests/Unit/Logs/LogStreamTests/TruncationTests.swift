@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Every sample, cut at every byte, is read without a trap and with all its bytes accounted for.
-@Suite struct TruncationTests {
+struct TruncationTests {
   /// Four lines hold every part of a format, and keep the number of cuts low.
   private static func sample(_ reader: FuzzedReader) -> [UInt8] {
     var generator = SeededGenerator(seed: FuzzTests.seed)

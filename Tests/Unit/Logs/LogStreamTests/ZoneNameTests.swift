@@ -2,7 +2,7 @@
 import Testing
 
 /// A time with the short name of a zone is right, or none.
-@Suite struct ZoneNameTests {
+struct ZoneNameTests {
   private static func time(_ line: String) -> Int64? {
     Array(line.utf8).withUnsafeBytes {
       TextHeader.parse(ByteText($0)).time.map { $0 / 1_000_000_000 }

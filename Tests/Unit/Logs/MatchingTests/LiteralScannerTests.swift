@@ -7,7 +7,7 @@ import Matching
 import TestSupport
 import Testing
 
-@Suite struct LiteralScannerTests {
+struct LiteralScannerTests {
   private static func hits(_ literals: [[UInt8]], in text: [UInt8]) -> Set<LiteralScanner.Hit> {
     var hits: [LiteralScanner.Hit] = []
     let scanner = LiteralScanner(literals)

@@ -3,7 +3,7 @@ import Testing
 import Matching
 
 /// Templates of messages in lines of any case.
-@Suite struct LooseTemplateTests {
+struct LooseTemplateTests {
   private static func values(_ template: String, _ line: String) -> [String]? {
     (try? Template(template, isLoose: true))?.looseMatch(in: FoldedText(line))?.values
       .map { "\($0.name)=\($0.text)" }

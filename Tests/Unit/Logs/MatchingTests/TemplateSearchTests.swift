@@ -5,7 +5,7 @@ import Testing
 @testable import Matching
 
 /// The cost and the completeness of the search, which its results alone do not show.
-@Suite struct TemplateSearchTests {
+struct TemplateSearchTests {
   private static func steps(_ template: Template, _ text: String) -> Int {
     withText(text) { text in
       TemplateSearch.with(template, in: text) { search in

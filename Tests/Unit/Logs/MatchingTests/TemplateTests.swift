@@ -7,7 +7,7 @@ func withText<Result>(_ text: String, _ body: (ByteText) -> Result) -> Result {
   Array(text.utf8).withUnsafeBytes { body(ByteText($0)) }
 }
 
-@Suite struct TemplateTests {
+struct TemplateTests {
   /// What a template's placeholders take of a text; nil when it is not found.
   private static func captures(_ template: String, in text: String) throws -> [String]? {
     let template = try Template(template)

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Rates and sequences.
-@Suite struct FollowUpTests {
+struct FollowUpTests {
   /// A log of `trouble` (t) and `recovered` (r) lines at these seconds.
   private static func log(_ events: [(Int, String)]) -> String {
     events.map { second, word in

@@ -2,7 +2,7 @@ import BuiltInPatterns
 import Testing
 import YAML
 
-@Suite struct ImageCatalogTests {
+struct ImageCatalogTests {
   @Test(
     arguments: [
       ("nextcloud:30", "/var/www/html"), ("mirror.example/library/nextcloud", "/var/www/html"),

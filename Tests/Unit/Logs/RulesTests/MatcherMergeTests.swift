@@ -3,7 +3,7 @@ import Rules
 import TestSupport
 import Testing
 
-@Suite struct MatcherMergeTests {
+struct MatcherMergeTests {
   private static let files = [
     ("x/plain", "match: trouble {n:int}"), ("x/other", "match: ' 7 here'"),
     ("x/rate", "match: trouble\nrate: {count: 3, within: 2s}"),

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Which files of a folder of patterns are read.
-@Suite struct PatternFolderTests {
+struct PatternFolderTests {
   private static func read(
     _ files: [String], links: [String: String] = [:], isOfProject: Bool = false
   ) throws -> (ids: [String], problems: [String]) {

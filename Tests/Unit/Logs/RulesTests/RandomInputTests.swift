@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Whatever the bytes are, nothing traps and what is found lies within them.
-@Suite struct RandomInputTests {
+struct RandomInputTests {
   @Test func templatesTakeAnyText() {
     var random = SeededGenerator(seed: 3)
     let pieces = [

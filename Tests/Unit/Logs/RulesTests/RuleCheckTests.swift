@@ -1,7 +1,7 @@
 import Rules
 import Testing
 
-@Suite struct RuleCheckTests {
+struct RuleCheckTests {
   private static func yaml(
     title: String = "", match: String, also: String = "", example: String, other: String = "other"
   ) -> String {

@@ -5,7 +5,7 @@ import Rules
 import TestSupport
 import Testing
 
-@Suite struct RuleLibraryTests {
+struct RuleLibraryTests {
   private static let sound = """
     title: T
     severity: info

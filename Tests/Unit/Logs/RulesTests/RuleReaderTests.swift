@@ -4,7 +4,7 @@ import Matching
 @testable import Rules
 import Testing
 
-@Suite struct RuleReaderTests {
+struct RuleReaderTests {
   private static let sound = """
     title: A title
     severity: error

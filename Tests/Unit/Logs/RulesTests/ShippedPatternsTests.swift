@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// The files that ship; the CI step `30-patterns` checks their examples.
-@Suite struct ShippedPatternsTests {
+struct ShippedPatternsTests {
   private static let shipped = RuleLibrary([.builtIn])
 
   @Test func thereAreSignatures() {

@@ -2,7 +2,7 @@ import Findings
 import Rules
 import Testing
 
-@Suite struct SignatureMatcherTests {
+struct SignatureMatcherTests {
   private static func findings(
     _ files: [(id: String, yaml: String)], _ log: String, service: String = "app"
   ) -> FindingSet {

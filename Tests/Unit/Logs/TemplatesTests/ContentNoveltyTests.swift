@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Known lines whose fields differ from those of a healthy run.
-@Suite struct ContentNoveltyTests {
+struct ContentNoveltyTests {
   private static let usual = [
     #"{"msg":"open peers","servers":{"a":1,"b":1,"c":1},"node":"a"}"#,
     #"{"msg":"open peers","servers":{"a":1,"b":1,"c":1},"node":"b"}"#,

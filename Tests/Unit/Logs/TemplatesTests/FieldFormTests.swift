@@ -3,7 +3,7 @@
 import Testing
 
 /// What of a field is kept, and what is not.
-@Suite struct FieldFormTests {
+struct FieldFormTests {
   private static func form(_ name: String, _ value: String) -> String? {
     Array(name.utf8).withUnsafeBytes { name in
       Array(value.utf8).withUnsafeBytes { value in

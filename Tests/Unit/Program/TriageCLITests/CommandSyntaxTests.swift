@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// What holds for every command, because its syntax is data.
-@Suite struct CommandSyntaxTests {
+struct CommandSyntaxTests {
   private static let terminal = Terminal(environment: [:], outputIsTerminal: false)
   static let titles = CommandRegistry.commands.map { $0.syntax.title }
 

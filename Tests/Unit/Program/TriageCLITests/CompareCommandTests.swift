@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// `logtriage compare` on recordings of one cluster before and after its repair.
-@Suite struct CompareCommandTests {
+struct CompareCommandTests {
   private static func compare(_ words: [String]) -> CommandLineProgram.Outcome {
     CompareCommand.run(
       arguments: words.map {

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// The completion scripts, in the shells that they are for.
-@Suite struct CompletionTests {
+struct CompletionTests {
   /// Runs a program with text on its standard input; nil where it is not installed.
   private static func run(_ program: String, _ arguments: [String], _ input: String) throws
     -> String?

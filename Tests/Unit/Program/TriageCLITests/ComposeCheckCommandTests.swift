@@ -1,7 +1,7 @@
 @testable import TriageCLI
 import Testing
 
-@Suite struct ComposeCheckCommandTests {
+struct ComposeCheckCommandTests {
   private struct Missing: Error {}
 
   private func run(

@@ -1,7 +1,7 @@
 @testable import TriageCLI
 import Testing
 
-@Suite struct ComposeCommandTests {
+struct ComposeCommandTests {
   private struct Missing: Error {}
 
   private static let files = [

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// `scan`, `merge`, `templates`, `baseline` and `analyze --baseline` as they are typed.
-@Suite struct PartCommandTests {
+struct PartCommandTests {
   private static let sample = Repository.samples.appending(path: "quorum-lost").path()
 
   private static func withFolder(_ body: (URL) throws -> Void) throws {

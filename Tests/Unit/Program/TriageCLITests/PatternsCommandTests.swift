@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite struct PatternsCommandTests {
+struct PatternsCommandTests {
   private static func run(_ arguments: String...) -> CommandLineProgram.Outcome {
     run(arguments, [:])
   }

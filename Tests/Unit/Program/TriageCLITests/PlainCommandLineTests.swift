@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// What people type without knowing any command.
-@Suite struct PlainCommandLineTests {
+struct PlainCommandLineTests {
   /// No engine answers here.
   private static let terminal = Terminal(
     environment: ["LOGTRIAGE_DOCKER": "/no/such/docker"], outputIsTerminal: false)

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// What a product file says counts, whatever its words and wherever the line stands.
-@Suite struct ProductWordingTests {
+struct ProductWordingTests {
   private static let product = """
     product: shop
     images: [acme/shop]

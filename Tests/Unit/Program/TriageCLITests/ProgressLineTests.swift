@@ -5,7 +5,7 @@ import Synchronization
 import Testing
 
 /// The line on standard error while long input is read.
-@Suite struct ProgressLineTests {
+struct ProgressLineTests {
   /// What was shown, in order.
   private final class Screen: Sendable {
     private let texts = Mutex<[String]>([])

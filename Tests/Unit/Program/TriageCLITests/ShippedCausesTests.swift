@@ -8,7 +8,7 @@ import TestSupport
 import Testing
 
 /// The causes that ship, held against what the diagnosis may offer.
-@Suite struct ShippedCausesTests {
+struct ShippedCausesTests {
   private static let files = PatternFolder.builtIn.causes
   private static let causes: [Cause] = files.compactMap {
     try? CauseFile.read($0.root(), id: $0.id, path: $0.path)

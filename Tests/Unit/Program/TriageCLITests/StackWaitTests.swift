@@ -5,7 +5,7 @@ import Findings
 import Testing
 
 /// When `--wait 60` ends, given one analysis each second.
-@Suite struct StackWaitTests {
+struct StackWaitTests {
   private static func stack(
     _ verdict: Assessment.Verdict, _ state: ServiceStatus.State, _ rule: String = ""
   ) -> Assessment {

@@ -9,7 +9,7 @@ import TestSupport
 @testable import TriageCLI
 
 /// From a line of a log to a report that explains it, through `.logtriage`.
-@Suite struct TeachingTests {
+struct TeachingTests {
   private let folder: TemporaryFolder
 
   init() throws {

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// The ticket of an outage that is over, in a log that also has an everyday error.
-@Suite struct TicketIncidentTests {
+struct TicketIncidentTests {
   private static func ticket(outage: Range<Int>) throws -> String {
     var log = ""
     for second in 0..<600 {

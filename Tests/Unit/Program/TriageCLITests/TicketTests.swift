@@ -10,7 +10,7 @@ import TestSupport
 import Testing
 
 /// A report for a reader who was not there.
-@Suite struct TicketTests {
+struct TicketTests {
   private func report(_ sample: String = "async-replication-disabled") throws -> TriageReport {
     let path = Repository.root.appending(path: "samples/\(sample)").path()
     let terminal = Terminal(environment: [:], outputIsTerminal: false)

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// What is wrong with the files of causes is reported.
-@Suite struct TriageKnowledgeTests {
+struct TriageKnowledgeTests {
   @Test func aBrokenCauseIsReportedWithoutAnyInput() throws {
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }

@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// Mistakes in a user's pattern files are reported.
-@Suite struct UserPatternsTests {
+struct UserPatternsTests {
   private static let signature = """
     title: The widget store is jammed
     severity: error

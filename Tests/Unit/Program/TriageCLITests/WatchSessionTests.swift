@@ -11,7 +11,7 @@ import ReportModel
 import Testing
 
 /// What a watch reports when the lines of a crashed container arrive after its events.
-@Suite struct WatchSessionTests {
+struct WatchSessionTests {
   private final class RecordingDisplay: WatchDisplay {
     var diagnoses: [WatchDiagnosis] = []
     var notes: [String] = []

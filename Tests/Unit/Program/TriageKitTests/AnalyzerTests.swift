@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 import TriageKit
 
-@Suite struct AnalyzerTests {
+struct AnalyzerTests {
   private static let analyzer = Result { try Analyzer() }
 
   private static func sample(_ name: String) -> [String] {

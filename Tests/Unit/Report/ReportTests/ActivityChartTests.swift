@@ -4,7 +4,7 @@ import Diagnosis
 @testable import ReportModel
 import Testing
 
-@Suite struct ActivityChartTests {
+struct ActivityChartTests {
   private static func time(_ second: Int64) -> Timestamp {
     Timestamp(nanoseconds: (1_790_000_000 + second) * 1_000_000_000)
   }

@@ -5,7 +5,7 @@ import Findings
 import Testing
 
 /// One tree, printed by the three writers.
-@Suite struct DocumentTests {
+struct DocumentTests {
   enum Form: CaseIterable {
     case terminal, markdown, html
 

@@ -2,7 +2,7 @@ import Findings
 @testable import Rendering
 import Testing
 
-@Suite struct EvidenceLocationsTests {
+struct EvidenceLocationsTests {
   @Test(
     arguments: [
       ([("a.log", 3), ("a.log", 1), ("a.log", 3)], ["a.log:1, 3"]),

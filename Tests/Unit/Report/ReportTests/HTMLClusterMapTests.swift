@@ -3,7 +3,7 @@
 import Testing
 
 /// The drawing of who leads whom, and the table of shards.
-@Suite struct HTMLClusterMapTests {
+struct HTMLClusterMapTests {
   private static func node(
     _ name: String, leader: String?, isReachable: Bool = true
   ) -> ClusterMap.Node {

@@ -10,7 +10,7 @@ import TestSupport
 import FoundationXML
 #endif
 
-@Suite struct HTMLRendererTests {
+struct HTMLRendererTests {
   @Test func textMatchesTheGoldenFile() throws {
     try expectGolden(
       HTMLRenderer().render(.splitCluster),

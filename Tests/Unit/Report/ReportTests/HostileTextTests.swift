@@ -6,7 +6,7 @@ import Findings
 import Testing
 
 /// Texts made of the pieces that the readers of this module look for, in any order.
-@Suite struct HostileTextTests {
+struct HostileTextTests {
   private struct Dice: RandomNumberGenerator {
     var state: UInt64
     mutating func next() -> UInt64 {

@@ -7,7 +7,7 @@ import Testing
 @testable import Rendering
 @testable import ReportModel
 
-@Suite struct JSONRendererTests {
+struct JSONRendererTests {
   @Test(arguments: TerminalRendererTests.reports.indices)
   func textMatchesTheGoldenFile(index: Int) throws {
     let (name, report) = TerminalRendererTests.reports[index]

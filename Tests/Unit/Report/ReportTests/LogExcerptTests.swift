@@ -1,7 +1,7 @@
 @testable import Rendering
 import Testing
 
-@Suite struct LogExcerptTests {
+struct LogExcerptTests {
   @Test(arguments: [
     ("plain line", "plain line"),
     (#"{"level":"info","msg":"ready","time":"x"}"#, "info: ready"),

@@ -5,7 +5,7 @@ import Diagnosis
 import Testing
 import TestSupport
 
-@Suite struct MarkdownRendererTests {
+struct MarkdownRendererTests {
   static let large: TriageReport = {
     var report = TriageReport.hostile
     for number in 0..<400 {

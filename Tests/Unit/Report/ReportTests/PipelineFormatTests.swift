@@ -11,7 +11,7 @@ import FoundationXML
 #endif
 
 /// SARIF, JUnit and annotations: what pipelines read.
-@Suite struct PipelineFormatTests {
+struct PipelineFormatTests {
   @Test(arguments: TerminalRendererTests.reports.indices)
   func textMatchesTheGoldenFile(index: Int) throws {
     let (name, report) = TerminalRendererTests.reports[index]

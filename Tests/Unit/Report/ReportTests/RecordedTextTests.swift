@@ -3,7 +3,7 @@ import Foundation
 import Testing
 import TestSupport
 
-@Suite struct RecordedTextTests {
+struct RecordedTextTests {
   /// Log lines of real stacks hold no secret but addresses of people and passwords in words of
   /// their own, so that nothing else may be hidden in them.
   @Test func recordedLogLinesAreNotHarmed() throws {

@@ -5,7 +5,7 @@ import Findings
 import Testing
 
 /// Whether the fix helped.
-@Suite struct ReportComparisonTests {
+struct ReportComparisonTests {
   private static func cause(_ id: String, _ confidence: Confidence = .likely) -> FoundCause {
     FoundCause(
       id: id, confidence: confidence,

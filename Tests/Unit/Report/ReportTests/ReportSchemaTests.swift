@@ -6,7 +6,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite struct ReportSchemaTests {
+struct ReportSchemaTests {
   /// Holds a JSON value against the keywords that our schema uses; gives what does not fit.
   private static func problems(
     _ value: Any, _ schema: [String: Any], _ root: [String: Any], at path: String

@@ -67,7 +67,7 @@ extension TriageReport {
 }
 
 /// The short terminal report.
-@Suite struct TerminalAnswerTests {
+struct TerminalAnswerTests {
   private static func text(_ change: (inout TriageReport) -> Void = { _ in }) -> String {
     var report = TriageReport.twoIncidents
     change(&report)

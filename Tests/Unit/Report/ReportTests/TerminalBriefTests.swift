@@ -5,7 +5,7 @@ import Findings
 import Testing
 
 /// `--brief`: three lines.
-@Suite struct TerminalBriefTests {
+struct TerminalBriefTests {
   static let widths = [40, 80, 200]
 
   @Test(arguments: TerminalRendererTests.reports.indices, widths)

@@ -5,7 +5,7 @@ import Findings
 import Testing
 import TestSupport
 
-@Suite struct TerminalRendererTests {
+struct TerminalRendererTests {
   static let reports: [(name: String, report: TriageReport)] = [
     ("split-cluster", .splitCluster), ("healthy", .healthy), ("hostile", .hostile),
   ]

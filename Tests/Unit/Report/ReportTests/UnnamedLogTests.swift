@@ -5,7 +5,7 @@ import Testing
 @testable import Rendering
 @testable import ReportModel
 
-@Suite struct UnnamedLogTests {
+struct UnnamedLogTests {
   @Test(arguments: [
     ("3 requests to store got no answer", "3 requests to the container got no answer"),
     ("Logged with: could not write to store", "Logged with: could not write to store"),

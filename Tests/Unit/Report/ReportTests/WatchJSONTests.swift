@@ -6,7 +6,7 @@ import Foundation
 import Testing
 
 /// What a watch writes for programs.
-@Suite struct WatchJSONTests {
+struct WatchJSONTests {
   private static func object(_ line: String) throws -> [String: Any] {
     #expect(!line.contains("\n"))
     return try #require(

@@ -6,7 +6,7 @@ import Findings
 import Testing
 
 /// The screen of a watch, as lines.
-@Suite struct WatchScreenTests {
+struct WatchScreenTests {
   private static func snapshot(_ count: Int = 4) -> WatchSnapshot {
     var snapshot = WatchSnapshot()
     snapshot.title = "shop: \(count) of \(count) services"

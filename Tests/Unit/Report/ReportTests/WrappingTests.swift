@@ -3,7 +3,7 @@
 import Findings
 import Testing
 
-@Suite struct WrappingTests {
+struct WrappingTests {
   @Test(arguments: [
     ("a", 1), ("é", 1), ("e\u{301}", 1), ("宽", 2), ("한", 2), ("ｗ", 2), ("👩‍👩‍👧", 2), ("🇩🇪", 2),
     ("❤️", 2), ("", 0), ("a\u{300}\u{301}b", 2),

@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 /// The parser's test files in a clone of BuildKit, each beside the tree that BuildKit reads.
-@Suite struct BuildKitSuiteTests {
+struct BuildKitSuiteTests {
   private static let clone = ProcessInfo.processInfo.environment["LOGTRIAGE_BUILDKIT"]
 
   @Test(.enabled(if: clone != nil, "LOGTRIAGE_BUILDKIT names no clone of BuildKit"))

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// The ignore file and `COPY` decide which file of the project is where in the image.
-@Suite struct ContextTests {
+struct ContextTests {
   private static let files = [
     "a.txt", "b.log", "run.sh", "src/a.txt", "src/main.js", "src/lib/c.log", "src/lib/d.js",
     "docs/e.md", "docs/src/f.js",

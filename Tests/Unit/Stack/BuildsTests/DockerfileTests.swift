@@ -4,7 +4,7 @@ import Testing
 @testable import Builds
 
 /// A Dockerfile is read as Docker reads it, and each instruction keeps its lines.
-@Suite struct DockerfileTests {
+struct DockerfileTests {
   private func instructions(_ text: String) -> [Instruction] {
     Dockerfile(Array(text.utf8)).instructions
   }

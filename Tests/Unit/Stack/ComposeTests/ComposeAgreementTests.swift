@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// What compose 5 makes of small projects; every expected value was printed by its `config`.
-@Suite struct ComposeAgreementTests {
+struct ComposeAgreementTests {
   private static func environment(
     _ files: [String: String], names: [String] = [], environmentFiles: [String]? = nil,
     folder: String? = nil, of service: String = "a"

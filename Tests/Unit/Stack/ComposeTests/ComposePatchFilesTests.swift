@@ -4,7 +4,7 @@ import Findings
 import Testing
 
 /// Which file a patch changes, and what it refuses.
-@Suite struct ComposePatchFilesTests {
+struct ComposePatchFilesTests {
   private func after(
     _ files: [String: String], _ changes: [SettingChange], environment: [String: String] = [:]
   ) throws -> [String: String] {

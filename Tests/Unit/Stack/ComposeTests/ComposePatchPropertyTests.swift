@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// Patches of public compose files, verified by GNU patch, git and PyYAML.
-@Suite struct ComposePatchPropertyTests {
+struct ComposePatchPropertyTests {
   enum Edit: String, CaseIterable {
     case add, change, remove
   }

@@ -4,7 +4,7 @@ import Findings
 import Testing
 
 /// The text that a patch gives, for each form of a file.
-@Suite struct ComposePatchTests {
+struct ComposePatchTests {
   struct Form: CustomTestStringConvertible, Sendable {
     var name: String
     var before: String

@@ -2,7 +2,7 @@
 import TestSupport
 import Testing
 
-@Suite struct ComposeProjectTests {
+struct ComposeProjectTests {
   static func project(
     _ files: [String: String], names: [String] = [], environment: [String: String] = [:],
     profiles: [String] = []

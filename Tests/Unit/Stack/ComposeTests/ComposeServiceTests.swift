@@ -2,7 +2,7 @@
 import Testing
 
 /// The typed settings of a service, each form of each.
-@Suite struct ComposeServiceTests {
+struct ComposeServiceTests {
   private func service(_ settings: String, top: String = "") throws -> ComposeService {
     let lines = settings.split(separator: "\n").map { "    " + $0 }.joined(separator: "\n")
     let project = ComposeProjectTests.project([

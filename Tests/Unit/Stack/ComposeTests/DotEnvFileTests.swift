@@ -1,7 +1,7 @@
 @testable import ComposeFile
 import Testing
 
-@Suite struct DotEnvFileTests {
+struct DotEnvFileTests {
   private func read(_ text: String, format: DotEnvFile.Format = .quoted) -> DotEnvFile {
     DotEnvFile(
       Array(text.utf8), file: ".env", scope: VariableScope(shell: ["SHELL": "sh"]), format: format)

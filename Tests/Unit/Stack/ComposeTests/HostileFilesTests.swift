@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// Broken and hostile files: reading and patching end, without a trap, in bounded time.
-@Suite struct HostileFilesTests {
+struct HostileFilesTests {
   /// A small generator, so that a failure can be repeated.
   private struct SplitMix64: RandomNumberGenerator {
     var state: UInt64

@@ -1,7 +1,7 @@
 @testable import ComposeFile
 import Testing
 
-@Suite struct InterpolationTests {
+struct InterpolationTests {
   private static let shell = ["SET": "value", "EMPTY": "", "HOST": "db", "NESTED": "${SET}"]
 
   private func expansion(_ text: String) -> (text: String, use: Interpolation) {

@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// The patches that real incidents need, judged by the scorer's own check.
-@Suite struct RecordedPatchTests {
+struct RecordedPatchTests {
   private struct Truth: Decodable {
     var patched: [[String]]?
   }

@@ -3,7 +3,7 @@ import BuiltInPatterns
 import Testing
 import YAML
 
-@Suite struct SchemaTableTests {
+struct SchemaTableTests {
   @Test func everyRowIsRead() {
     let names = BuiltInPatterns.table("compose-schema").flatMap(\.entries).compactMap(\.key.text)
     #expect(names.contains("file") && Set(names).count == names.count)

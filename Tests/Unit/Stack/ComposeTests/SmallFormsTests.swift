@@ -2,7 +2,7 @@
 import Testing
 
 /// The texts that one setting alone is made of.
-@Suite struct SmallFormsTests {
+struct SmallFormsTests {
   @Test(
     arguments: [
       ("64m", 64 << 20), ("64M", 64 << 20), ("1gb", 1 << 30), ("1GiB", 1 << 30), ("1.5g", 3 << 29),

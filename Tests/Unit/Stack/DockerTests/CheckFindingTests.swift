@@ -4,7 +4,7 @@ import StackModel
 import Testing
 
 /// What checks of the running stack prove, and what they leave open.
-@Suite struct CheckFindingTests {
+struct CheckFindingTests {
   private var api = ContainerInspection()
   private var check = ContainerCheck(container: "api")
 

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Reading what the kernel and `df` print.
-@Suite struct CheckParsingTests {
+struct CheckParsingTests {
   private static let table = """
       sl  local_address rem_address   st tx_queue rx_queue
        0: 0B00007F:9C41 00000000:0000 0A 00000000:00000000

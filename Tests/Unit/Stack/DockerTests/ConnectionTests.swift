@@ -4,7 +4,7 @@ import Findings
 import StackModel
 import Testing
 
-@Suite struct ConnectionTests {
+struct ConnectionTests {
   /// A client `web` and a service `api` (172.18.0.2), as the case has them.
   private func ids(
     _ values: [String: [String]], listening: [String] = ["http://0.0.0.0:5000"],

@@ -3,7 +3,7 @@ import Findings
 import Testing
 
 /// Facts about engine and compose on which an inspection is easily misread.
-@Suite struct EngineFactsTests {
+struct EngineFactsTests {
   private static func findings(
     status: String = "exited", code: Int = 0, error: String = "", policy: String = "no",
     labels: String = "", log: String = "{}", form: String = "[%]"

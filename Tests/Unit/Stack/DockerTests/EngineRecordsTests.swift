@@ -4,7 +4,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite struct EngineRecordsTests {
+struct EngineRecordsTests {
   /// What a stack of one service shows when its events and inspection are these.
   private func ids(events: String, inspect: String) throws -> Set<String> {
     let records = EngineRecords(

@@ -2,7 +2,7 @@
 import Findings
 import Testing
 
-@Suite struct EventTests {
+struct EventTests {
   @Test(arguments: [
     #"{"status":"die","id":"abc","from":"bb:2","Type":"container","Action":"die","Actor":{"ID":"abc","Attributes":{"exitCode":"3","image":"bb:2","name":"e1"}},"scope":"local","time":1795378978,"timeNano":1795378978500000000}"#,
     #"{"Type":"container","Action":"die","Actor":{"ID":"abc","Attributes":{"exitCode":"3","image":"bb:2","name":"e1"}},"scope":"local","time":1795378978,"timeNano":1795378978500000000}"#,

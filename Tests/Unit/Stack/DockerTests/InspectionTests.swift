@@ -4,7 +4,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite struct InspectionTests {
+struct InspectionTests {
   private static let shapes: [String] = [
     // A current engine.
     """

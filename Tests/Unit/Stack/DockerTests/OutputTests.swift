@@ -1,7 +1,7 @@
 @testable import Docker
 import Testing
 
-@Suite struct OutputTests {
+struct OutputTests {
   @Test(arguments: [
     (
       "driver failed programming external connectivity on endpoint s_admin_1 (f8): Bind for 0.0.0.0:80 failed: port is already allocated",

@@ -4,7 +4,7 @@ import Testing
 @testable import Docker
 @testable import StackModel
 
-@Suite struct PendingChangesTests {
+struct PendingChangesTests {
   private static let file = """
     services:
       a:

@@ -4,7 +4,7 @@ import StackModel
 import Testing
 
 /// What Podman prints, in the shapes of releases 4 and 5.
-@Suite struct PodmanTests {
+struct PodmanTests {
   @Test(arguments: [
     ("deploy/a.yaml,b.yaml", ["a.yaml", "../b.yaml"]), ("a.yaml,x/b.yaml", ["a.yaml", "x/b.yaml"]),
   ])

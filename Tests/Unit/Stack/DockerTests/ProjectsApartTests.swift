@@ -3,7 +3,7 @@ import Findings
 import Testing
 
 /// Services of the same name in several compose projects.
-@Suite struct ProjectsApartTests {
+struct ProjectsApartTests {
   private static func services(_ projects: [String], home: String?) throws -> [String] {
     let list = projects.enumerated().map { index, project in
       """

@@ -3,7 +3,7 @@ import Testing
 @testable import Docker
 
 /// The texts of the kernel, the engine and the databases, as readings.
-@Suite struct ReadingTests {
+struct ReadingTests {
   @Test func connectionsAreCountedByService() {
     let table = """
       sl local_address rem_address st tx_queue rx_queue

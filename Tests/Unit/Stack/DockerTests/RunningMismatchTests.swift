@@ -4,7 +4,7 @@ import Findings
 import StackModel
 import Testing
 
-@Suite struct RunningMismatchTests {
+struct RunningMismatchTests {
   private static let file = """
     services:
       db:

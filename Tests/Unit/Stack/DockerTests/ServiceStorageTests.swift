@@ -2,7 +2,7 @@
 import Docker
 import Testing
 
-@Suite struct ServiceStorageTests {
+struct ServiceStorageTests {
   private static func mount(
     _ target: String, image: String, environment: [String] = [], owner: UInt32 = 0,
     entries: [FileStatus]? = nil

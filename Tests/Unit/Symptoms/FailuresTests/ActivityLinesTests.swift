@@ -7,7 +7,7 @@ import Testing
 @testable import Failures
 
 /// What is kept of a container's log while it is read.
-@Suite struct ActivityLinesTests {
+struct ActivityLinesTests {
   @Test func linesThatDifferInNumbersAreOneKind() {
     let activity = SampleLog.activity((1...50).map { "error 17\($0): no route" })
     #expect(activity.suspects.map(\.count) == [50])

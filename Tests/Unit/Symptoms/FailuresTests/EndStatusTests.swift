@@ -4,7 +4,7 @@ import Testing
 @testable import Failures
 
 /// The meaning of an exit status if the program logged no reason.
-@Suite struct EndStatusTests {
+struct EndStatusTests {
   private static func log(_ lines: [String], status: Int) -> AnalysedLog {
     var activity = SampleLog.activity(lines)
     var end = Activity.Exit(status: status)

@@ -2,7 +2,7 @@ import Failures
 import Findings
 import Testing
 
-@Suite struct EndedWorkTests {
+struct EndedWorkTests {
   private static func time(_ second: Int) -> Timestamp {
     Timestamp(nanoseconds: Int64(1_800_000_000 + second) * 1_000_000_000)
   }

@@ -4,7 +4,7 @@ import Testing
 @testable import Failures
 
 /// The line that is shown of a record with a chain of errors, and of a log with several runs.
-@Suite struct ErrorChainTests {
+struct ErrorChainTests {
   @Test(arguments: [
     (
       "Traceback (most recent call last):\n  File \"a.py\", line 1, in f\nshop.Closed",

@@ -5,7 +5,7 @@ import Testing
 @testable import Failures
 
 /// Work has recovered when its successes are too many for chance.
-@Suite struct FailureRateTests {
+struct FailureRateTests {
   private static let route = InterruptedWork.named("GET /a")
 
   /// The requests of one route: `x` fails, and `.` succeeds.

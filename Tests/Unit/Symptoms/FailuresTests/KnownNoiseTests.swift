@@ -4,7 +4,7 @@ import Testing
 @testable import Failures
 
 /// Findings that rest on what a healthy product writes.
-@Suite struct KnownNoiseTests {
+struct KnownNoiseTests {
   private static let noise = "error while sweeping the floor"
 
   private static func left(_ service: String, _ line: String, beside others: [String]) -> Int {

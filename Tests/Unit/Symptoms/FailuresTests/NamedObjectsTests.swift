@@ -3,7 +3,7 @@ import Testing
 @testable import Failures
 
 /// The things that a line names.
-@Suite struct NamedObjectsTests {
+struct NamedObjectsTests {
   @Test(arguments: [
     ("cannot read /etc/app/a.conf.", ["/etc/app/a.conf"]),
     ("user \"shop\" is refused by db:5432", ["shop", "db:5432"]),

@@ -3,7 +3,7 @@ import Rules
 import Testing
 
 /// Which advice of a product file applies, and which values go into it.
-@Suite struct ProductAdviceTests {
+struct ProductAdviceTests {
   @Test(arguments: [
     ("'shop.test:80'", "Allow shop.test:80: `allow shop.test:80`"),
     ("--all", "Allow --all: `allow {host}`"),

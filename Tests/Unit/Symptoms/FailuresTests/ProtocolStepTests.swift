@@ -4,7 +4,7 @@ import Testing
 
 @testable import Failures
 
-@Suite struct ProtocolStepTests {
+struct ProtocolStepTests {
   @Test(arguments: [
     (404, "PUT /blobs/uploads 201", false), (401, "HEAD /blobs/a1 200", false),
     (404, "GET /health 200", true), (401, "GET /health 200", true),

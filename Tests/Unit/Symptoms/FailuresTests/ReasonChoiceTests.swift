@@ -6,7 +6,7 @@ import YAML
 @testable import Failures
 
 /// Which of several suspicious lines is the reason, and how sure its class is.
-@Suite struct ReasonChoiceTests {
+struct ReasonChoiceTests {
   static func first(_ lines: String...) -> DecisiveLine? {
     AnalysedLog(lines).decisive
   }

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Failures
 
-@Suite struct RequestSymptomsTests {
+struct RequestSymptomsTests {
   private static func kinds(_ lines: [String]) -> [Symptom.Kind] {
     RequestSymptoms(SampleLog.activity(lines)).symptoms.map(\.symptom.kind)
   }

@@ -4,7 +4,7 @@ import Testing
 @testable import Failures
 
 /// Containers that start again and again, by their logs alone.
-@Suite struct RestartLoopTests {
+struct RestartLoopTests {
   private static let run = ["Starting shop version 1", "reading the till", "opening the door"]
 
   @Test func aLogThatBeginsAnewShowsIt() {

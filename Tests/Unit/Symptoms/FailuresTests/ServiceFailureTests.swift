@@ -4,7 +4,7 @@ import Testing
 @testable import Failures
 
 /// The decisive line of one log, and the finding made of it.
-@Suite struct ServiceFailureTests {
+struct ServiceFailureTests {
   @Test func theReasonIsChosenAndNotItsReport() {
     let line = AnalysedLog([
       "starting", "error: open /data/x: permission denied", "error: cannot start, see the log",

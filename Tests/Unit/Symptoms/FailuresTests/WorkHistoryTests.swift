@@ -2,7 +2,7 @@ import Findings
 import Health
 import Testing
 
-@Suite struct WorkHistoryTests {
+struct WorkHistoryTests {
   @Test(arguments: [
     (["GET /a 500", "GET /b 200"], Recovery.failing), (["GET /a 500", "GET /a 200"], .recovered),
     (["GET /a 403"], .failing), (["GET /b 200"], .untried),

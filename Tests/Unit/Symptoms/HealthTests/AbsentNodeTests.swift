@@ -3,7 +3,7 @@ import Testing
 
 @testable import Health
 
-@Suite struct AbsentNodeTests {
+struct AbsentNodeTests {
   @Test(arguments: [(["c"], "c"), (["b", "c"], "a"), ([], "a")])
   func aNodesErrorsBelongToTheOnlyPeerThatRestarted(restarted: [String], root: String) {
     let nodes = ["a", "b", "c"].map { name in

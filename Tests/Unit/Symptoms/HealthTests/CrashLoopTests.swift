@@ -5,7 +5,7 @@ import Testing
 @testable import Health
 
 /// Crash loops of all speeds, cut at every second.
-@Suite struct CrashLoopTests {
+struct CrashLoopTests {
   /// `api` crashes some times and then works; `web` fails whenever `api` does not serve.
   private struct Loop {
     let runs: [(start: Double, end: Double)]

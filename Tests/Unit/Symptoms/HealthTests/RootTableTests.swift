@@ -4,7 +4,7 @@ import Testing
 @testable import Health
 
 /// The incidents of a stack at second 130, each written as `root < affected affected`.
-@Suite struct RootTableTests {
+struct RootTableTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let testDescription: String
     let services: [MadeTimeline]

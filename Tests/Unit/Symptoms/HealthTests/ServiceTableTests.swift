@@ -4,7 +4,7 @@ import Testing
 @testable import Health
 
 /// The state of one service at second 100.
-@Suite struct ServiceTableTests {
+struct ServiceTableTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let service: MadeTimeline
     let state: ServiceStatus.State

@@ -4,7 +4,7 @@ import Testing
 @testable import Health
 
 /// The status of a service's first symptom, and the row that decides it.
-@Suite struct SymptomTableTests {
+struct SymptomTableTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let testDescription: String
     let services: [MadeTimeline]

@@ -2,7 +2,7 @@ import Places
 import Testing
 
 /// The mistake often lies in a file that the failing one imports.
-@Suite struct ImportedFilesTests {
+struct ImportedFilesTests {
   private func imports(_ line: String, in file: String) -> [String] {
     let paths = [file, "api/lib/rates.js", "api/lib/rates.py", "api/rates.h"]
     return ProjectSources(paths: paths) { _ in line }.files(importedBy: file)

@@ -31,7 +31,7 @@ private func places(
   return PlaceSearch(service: "app", settings).places(of: complaint)
 }
 
-@Suite struct PlacePositionTests {
+struct PlacePositionTests {
   private let file = "alpha 1\nbeta 2\ngamma 3\n"
 
   @Test(arguments: [
@@ -102,7 +102,7 @@ private func places(
   }
 }
 
-@Suite struct PlaceWordTests {
+struct PlaceWordTests {
   @Test(arguments: ["pool-size = 3", "poolSize: 3", "APP_POOL__SIZE=3", "<pool.size>3</pool.size>"])
   func aWordIsFoundAsProgramsRespellIt(line: String) {
     #expect(
@@ -211,7 +211,7 @@ private func places(
   }
 }
 
-@Suite struct MissingPlaceTests {
+struct MissingPlaceTests {
   private func unset(_ use: String, _ name: String, defined: String) -> SearchedSettings {
     var all = SearchedSettings()
     all.variables = [(name, .init(file: "compose.yaml", number: 5, text: use), nil)]
@@ -242,7 +242,7 @@ private func places(
   }
 }
 
-@Suite struct MisspeltPlaceTests {
+struct MisspeltPlaceTests {
   private func written(_ lines: String...) -> SearchedSettings {
     var all = SearchedSettings()
     all.lines = lines.enumerated().map { .init(file: "compose.yaml", number: $0 + 1, text: $1) }
@@ -287,7 +287,7 @@ private func places(
   }
 }
 
-@Suite struct ExactWordTests {
+struct ExactWordTests {
   private func stack(client: String) -> SearchedSettings {
     var all = settings(["a.conf": "owner = orchard\nadmin = orchard"])
     all.lines.append(.init(file: "client.ini", number: 4, text: client, owner: .other))

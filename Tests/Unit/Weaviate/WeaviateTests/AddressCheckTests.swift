@@ -3,7 +3,7 @@ import Testing
 @testable import Weaviate
 
 /// The stored addresses of RAFT against the current ones.
-@Suite struct AddressCheckTests {
+struct AddressCheckTests {
   /// RAFT stores the hosts 1, 2 and 3 for a, b and c; a is the leader.
   @Test(
     arguments: [

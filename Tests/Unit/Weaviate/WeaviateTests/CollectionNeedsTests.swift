@@ -3,7 +3,7 @@ import Findings
 import Testing
 
 /// What the schema adds to errors.
-@Suite struct CollectionNeedsTests {
+struct CollectionNeedsTests {
   private static func view(_ request: SavedResponse.APIRequest, _ body: String) -> ClusterView {
     let response = SavedResponse(
       service: "w", request: request, status: 200, body: Array(body.utf8), source: "api")

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Responses as they come over the wire: whole, in pieces, damaged, hostile.
-@Suite struct HTTPResponseReaderTests {
+struct HTTPResponseReaderTests {
   /// What is made of bytes that arrive in pieces of a size, and then the end.
   private static func read(
     _ text: String, piece: Int = .max, maxBodyBytes: Int = 1000

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// JSON texts are taken and refused as Foundation does, which the reader stands in for.
-@Suite struct JSONReaderTests {
+struct JSONReaderTests {
   private static func expected(_ text: [UInt8]) -> JSONValue? {
     try? JSONDecoder().decode(JSONValue.self, from: Data(text))
   }

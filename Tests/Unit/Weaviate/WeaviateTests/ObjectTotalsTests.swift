@@ -3,7 +3,7 @@ import Weaviate
 import Testing
 
 /// What counts say when each node reported what it holds itself, and when it could not.
-@Suite struct ObjectTotalsTests {
+struct ObjectTotalsTests {
   private static func cluster(_ version: String, plain: [Int], own: [Int] = []) -> FakeCluster {
     var cluster = FakeCluster { nodes in
       for index in nodes.indices {

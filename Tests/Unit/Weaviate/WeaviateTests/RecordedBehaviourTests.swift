@@ -7,7 +7,7 @@ import Testing
 /// The replay server answers test records as real servers did: every exchange of the transcripts.
 ///
 /// The transcripts of a copy (`copy@…`) are for `RecordedCopyTests`.
-@Suite struct RecordedBehaviourTests {
+struct RecordedBehaviourTests {
   static let files: [String] =
     (try? FileManager.default.contentsOfDirectory(
       atPath: Repository.recorded.appending(path: "probe-transcripts").path()))?

@@ -3,7 +3,7 @@ import Findings
 import Testing
 
 /// Nodes that keep trying to join a cluster that they are in.
-@Suite struct RejoinTests {
+struct RejoinTests {
   private static func time(_ second: Int) -> Timestamp {
     Timestamp(nanoseconds: Int64(second) * 1_000_000_000)
   }

@@ -1,7 +1,7 @@
 @testable import Weaviate
 import Testing
 
-@Suite struct WebAddressTests {
+struct WebAddressTests {
   @Test(
     arguments: [
       ("http://a", "a", 80, "/", "a"), ("http://a:8080/v1/x?y=1", "a", 8080, "/v1/x?y=1", "a:8080"),

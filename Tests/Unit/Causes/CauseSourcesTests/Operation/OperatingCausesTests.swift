@@ -5,7 +5,7 @@ import Testing
 @testable import CauseSources
 @testable import Docker
 
-@Suite struct OperatingCausesTests {
+struct OperatingCausesTests {
   private static let work = Array(repeating: "resized a picture", count: 9)
   private var stack = OperatedStack()
 

@@ -3,7 +3,7 @@
 import Testing
 
 /// Exports of log servers are read as the lines that programs wrote, the oldest first.
-@Suite struct ExportTests {
+struct ExportTests {
   private static let fatal = SavedFormTests.text[1]
   private static let quoted = fatal.replacing("\"", with: "\\\"")
   private static let stamped = "db  | 2026-11-23T00:21:28.668000000Z " + fatal

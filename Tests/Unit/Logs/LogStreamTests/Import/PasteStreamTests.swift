@@ -3,7 +3,7 @@ import LogStream
 import Testing
 
 /// What `watch -` gets is taken apart as it arrives.
-@Suite struct PasteStreamTests {
+struct PasteStreamTests {
   private static func passed(_ chunks: [String]) -> (text: String, stream: PasteStream) {
     var stream = PasteStream()
     var bytes: [UInt8] = []

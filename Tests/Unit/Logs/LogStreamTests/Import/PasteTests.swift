@@ -3,7 +3,7 @@ import LogStream
 import Testing
 
 /// A paste is taken apart, and each piece is what it is.
-@Suite struct PasteTests {
+struct PasteTests {
   private typealias Samples = PasteSamples
 
   @Test(arguments: PasteSamples.withPrefixes)

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// What Windows PowerShell adds to standard error is undone.
-@Suite struct PowerShellTests {
+struct PowerShellTests {
   private static let trace: [String] = [
     "Traceback (most recent call last):",
     "  File \"/srv/shelf/lending/late_fees/calculation.py\", line 4, in <module>",

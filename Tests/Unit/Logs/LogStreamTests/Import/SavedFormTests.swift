@@ -3,7 +3,7 @@
 import Testing
 
 /// The same lines, saved in the ways in which people save and paste them, are the same lines.
-@Suite struct SavedFormTests {
+struct SavedFormTests {
   static let text = [
     #"2026-11-23 00:21:20.100 UTC [1] LOG:  database system is ready to accept connections"#,
     #"2026-11-23 00:21:28.668 UTC [78] FATAL:  password authentication failed for user "orders""#,

@@ -5,7 +5,7 @@ import Testing
 import YAML
 
 /// Systems that speak German, French or Japanese say the same as those that speak English.
-@Suite struct TranslatedLinesTests {
+struct TranslatedLinesTests {
   private static func translated(_ line: String) throws -> String? {
     try SavedFormTests.read(line).lines.first
   }

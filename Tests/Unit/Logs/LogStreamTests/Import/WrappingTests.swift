@@ -1,7 +1,7 @@
 import Testing
 
 /// Lines that a terminal or a mail program broke are whole again, and no others are joined.
-@Suite struct WrappingTests {
+struct WrappingTests {
   /// Broken at the very edge.
   private static func broken(_ line: String, at width: Int) -> String {
     var rest = Substring(line)

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Parts of a compose log whose first lines have no header: what stood before decides.
-@Suite struct PartEdgesTests {
+struct PartEdgesTests {
   /// Reads both halves as parts; returns whether no record spans them, and their records.
   private static func read(
     _ halves: [String]

@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 /// Ranges of a file hold its bytes once, and begin where records begin.
-@Suite struct RangeSourceTests {
+struct RangeSourceTests {
   private static let division = LineDivision(namesContainers: false, blanks: 2)
 
   private static let stamped = (0..<200).map { number in

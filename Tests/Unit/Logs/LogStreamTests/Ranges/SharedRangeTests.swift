@@ -2,7 +2,7 @@
 import Testing
 
 /// A range of a file whose end is split off while it is read.
-@Suite struct SharedRangeTests {
+struct SharedRangeTests {
   @Test("Read in steps, it is all there")
   func steps() {
     let range = SharedRange(100..<130)

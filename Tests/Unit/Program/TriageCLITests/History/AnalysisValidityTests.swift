@@ -5,7 +5,7 @@ import Testing
 @testable import Monitoring
 
 /// An analysis of the project whose logs end at second 100, beside the newer lines of a pipe.
-@Suite struct AnalysisValidityTests {
+struct AnalysisValidityTests {
   private func time(_ second: Int64) -> Timestamp { Timestamp(nanoseconds: second * 1_000_000_000) }
 
   private func answer(_ verdict: Assessment.Verdict, _ seconds: ClosedRange<Int64>) -> Assessment {

@@ -5,7 +5,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite struct EventHistoryTests {
+struct EventHistoryTests {
   private static let now = Timestamp(nanoseconds: 1_767_261_700_000_000_000)
   private static let crash = ["start", "die", "start"]
 

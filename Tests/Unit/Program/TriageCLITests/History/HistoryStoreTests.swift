@@ -9,7 +9,7 @@ import Testing
 
 @testable import Collecting
 
-@Suite struct HistoryStoreTests {
+struct HistoryStoreTests {
   private let folder: TemporaryFolder
   private let store: HistoryStore
   private let owner: HistoryIndex.Owner

@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 /// A fault that a report has seen is still told after its container is gone.
-@Suite struct IncidentHistoryTests {
+struct IncidentHistoryTests {
   private static let compose =
     "services:\n  api:\n    image: shop:1\n    volumes: ['./shop.conf:/etc/shop.conf:ro']"
   private static let error = "unknown colour 'blue'"

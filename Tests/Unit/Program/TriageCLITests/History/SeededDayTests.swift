@@ -10,7 +10,7 @@ import Testing
 import WeaviateTriage
 
 /// A report after deployments says what it would say if the engine had kept every log.
-@Suite struct SeededDayTests {
+struct SeededDayTests {
   private let state: TemporaryFolder
 
   init() throws { state = try TemporaryFolder() }

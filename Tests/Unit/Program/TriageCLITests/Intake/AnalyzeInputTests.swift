@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// What `analyze` says about input that is missing, empty, damaged or nothing it knows.
-@Suite struct AnalyzeInputTests {
+struct AnalyzeInputTests {
   private static let terminal = Terminal(environment: [:], outputIsTerminal: false)
 
   private static func analyze(_ arguments: [String]) -> CommandLineProgram.Outcome {

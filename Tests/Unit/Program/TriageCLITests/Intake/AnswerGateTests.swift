@@ -3,7 +3,7 @@ import Testing
 @testable import Monitoring
 
 /// When a followed pipe shows an answer.
-@Suite struct AnswerGateTests {
+struct AnswerGateTests {
   /// Each letter is the answer of one second; x to z are faults.
   ///
   /// The result has the answers that are shown.

@@ -3,7 +3,7 @@
 import Testing
 
 /// Logs that are named as compose names containers belong to the services of the compose file.
-@Suite struct ContainerServicesTests {
+struct ContainerServicesTests {
   private static let known = ["db": "db", "api": "api", "api-db": "api-db"]
 
   private static func names(_ files: [String]) -> [String: String] {

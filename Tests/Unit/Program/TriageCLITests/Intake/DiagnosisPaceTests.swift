@@ -4,7 +4,7 @@ import Interpretation
 import LogStream
 import Testing
 
-@Suite struct DiagnosisPaceTests {
+struct DiagnosisPaceTests {
   private static let success = #"10.0.0.1 "GET /items HTTP/1.1" 200 12"#
   private static let failure = #"10.0.0.1 "GET /cart HTTP/1.1" 502 12"#
   private static let error = "ERROR the mail server refused the message"

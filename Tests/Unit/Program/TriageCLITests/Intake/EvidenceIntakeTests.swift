@@ -11,7 +11,7 @@ import Testing
 @testable import TriageCLI
 
 /// Pastes, earlier runs and damaged input, from the file to the report.
-@Suite struct EvidenceIntakeTests {
+struct EvidenceIntakeTests {
   private static let ready =
     "2026-01-02 03:04:05.000 UTC [1] LOG:  database system is ready to accept connections\n"
   private static let inspect = """

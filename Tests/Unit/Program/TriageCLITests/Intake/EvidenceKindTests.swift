@@ -3,7 +3,7 @@
 import Testing
 
 /// Answers of the engine are known under any name.
-@Suite struct EvidenceKindTests {
+struct EvidenceKindTests {
   private func kind(_ text: String, _ name: String = "saved.txt") -> EvidenceKind {
     EvidenceKind(path: name, head: Array(text.utf8), isNamed: true)
   }

@@ -13,7 +13,7 @@ import ReportModel
 import Testing
 
 /// The parts of a followed pipe; `Tests/EndToEnd/engine/followed_pipe.py` runs it with a real engine.
-@Suite struct FollowedPipeTests {
+struct FollowedPipeTests {
   private static let written = """
     2026-01-02T10:00:00.000000001Z starting
     2026-01-02T10:00:01.000000002Z 10:00:01 ready

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Bundles that a person has packed: notes among the logs, and logs under any name.
-@Suite struct HandPackedTests {
+struct HandPackedTests {
   private static let compose = """
     services:
       api: {image: python:3.12}

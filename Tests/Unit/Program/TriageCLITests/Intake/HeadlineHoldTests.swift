@@ -1,7 +1,7 @@
 @testable import Monitoring
 import Testing
 
-@Suite struct HeadlineHoldTests {
+struct HeadlineHoldTests {
   private static let shown = HeadlineHold.Answer(
     subject: ["faulty", "worker"], causes: ["a"], knowledge: 1)
 

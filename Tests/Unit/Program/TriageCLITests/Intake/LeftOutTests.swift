@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// What cannot be read is told with its reason, and the answer then counts as incomplete.
-@Suite struct LeftOutTests {
+struct LeftOutTests {
   private static let quiet = "2026-11-23 00:00:01.000 UTC [1] LOG:  checkpoint starting: time\n"
 
   /// Analyses a folder with one quiet log and what `prepare` puts beside it.

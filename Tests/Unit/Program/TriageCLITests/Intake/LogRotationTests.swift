@@ -3,7 +3,7 @@ import Findings
 import Intake
 import Testing
 
-@Suite struct LogRotationTests {
+struct LogRotationTests {
   private static func isNoted(_ options: String, firstLine: String = "00:00:01", bytes: Int = 500)
     throws -> Bool
   {

@@ -2,7 +2,7 @@
 import Findings
 import Testing
 
-@Suite struct MountedLogTests {
+struct MountedLogTests {
   /// Seconds after 2026-01-01T10:00:00Z.
   private static func time(_ second: Int64) -> Timestamp {
     Timestamp(nanoseconds: (1_767_261_600 + second) * 1_000_000_000)

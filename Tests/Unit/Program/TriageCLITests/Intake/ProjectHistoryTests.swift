@@ -7,7 +7,7 @@ import Testing
 @testable import Monitoring
 
 /// What a followed pipe keeps of a project.
-@Suite struct ProjectHistoryTests {
+struct ProjectHistoryTests {
   private static func event(_ action: String, at second: Int) -> String {
     #"{"Type":"container","Action":"\#(action)","Actor":{"ID":"old"},"time":\#(1_790_000_000 + second)}"#
   }

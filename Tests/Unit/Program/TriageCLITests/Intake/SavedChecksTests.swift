@@ -8,7 +8,7 @@ import TestSupport
 import Testing
 
 /// Checks that a bundle holds, from the file to the report.
-@Suite struct SavedChecksTests {
+struct SavedChecksTests {
   private static let inspect = """
     [{"Id":"1","Name":"/api","State":{"Status":"running","Running":true},"Config":{"Image":"api"}}]
     """

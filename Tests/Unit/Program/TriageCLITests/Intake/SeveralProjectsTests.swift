@@ -9,7 +9,7 @@ import TestSupport
 import Testing
 
 /// Which of several compose projects is meant.
-@Suite struct SeveralProjectsTests {
+struct SeveralProjectsTests {
   private static func listed(_ project: String, _ folder: String) -> ListedContainer? {
     let labels =
       "com.docker.compose.project=\(project),com.docker.compose.project.working_dir=\(folder)"

@@ -10,7 +10,7 @@ import Testing
 /// What a user kept opens in later releases.
 ///
 /// The files in `Stored` were written by the first one.
-@Suite struct StoredFileTests {
+struct StoredFileTests {
   private static let stored = Repository.root.appending(
     path: "Tests/Unit/Program/TriageCLITests/Stored")
 

@@ -3,7 +3,7 @@
 import Testing
 
 /// Files of the same name under different paths.
-@Suite struct UniqueFileNamesTests {
+struct UniqueFileNamesTests {
   @Test(
     arguments: [
       ([("a", "x.log"), ("b", "y.log")], ["x.log", "y.log"]),

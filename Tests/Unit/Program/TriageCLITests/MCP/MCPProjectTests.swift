@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// What `diagnose` shows of a project's own files, and that it stays inside its folders.
-@Suite struct MCPProjectTests {
+struct MCPProjectTests {
   private let project: MadeProject
 
   init() throws {

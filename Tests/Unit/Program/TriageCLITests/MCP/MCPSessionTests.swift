@@ -3,7 +3,7 @@ import JSON
 import Testing
 
 /// The messages of the protocol; `Tests/EndToEnd/engine/front-ends` runs the server with the official client.
-@Suite struct MCPSessionTests {
+struct MCPSessionTests {
   private static let initialize =
     #"{"jsonrpc":"2.0","id":0,"method":"initialize","params":{"protocolVersion":"2025-06-18"}}"#
 

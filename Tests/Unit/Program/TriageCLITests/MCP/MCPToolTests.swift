@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// The tools of `mcp`, each called as the server calls it.
-@Suite final class MCPToolTests {
+final class MCPToolTests {
   private let root = FileManager.default.temporaryDirectory.appending(path: "mcp-\(UUID())")
   private let samples = Repository.root.appending(path: "samples").path()
   private var environment = ["LOGTRIAGE_DOCKER": "false", "PATH": "/usr/bin:/bin"]

@@ -2,7 +2,7 @@
 import Findings
 import Testing
 
-@Suite struct FindingEntriesTests {
+struct FindingEntriesTests {
   /// How many findings get an entry; each has a kind, a service, a line and a second.
   private func count(_ findings: [(Finding.Kind, String, String, Int64)], hasCrashed: Bool = true)
     -> Int

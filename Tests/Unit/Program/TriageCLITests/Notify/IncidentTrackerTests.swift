@@ -2,7 +2,7 @@
 import Testing
 
 /// Which messages the history of one service gives, with a settle time of 30 seconds.
-@Suite struct IncidentTrackerTests {
+struct IncidentTrackerTests {
   private enum Phase {
     case well, unsure, removed, stopped
     case fails(String)

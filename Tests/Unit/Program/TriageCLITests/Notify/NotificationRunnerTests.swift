@@ -4,7 +4,7 @@ import Testing
 @testable import Monitoring
 
 /// Running the user's program for notifications.
-@Suite struct NotificationRunnerTests {
+struct NotificationRunnerTests {
   /// A program that writes what it reads and its arguments into a file beside it.
   private static func program(_ body: String) throws -> (folder: URL, path: String) {
     let folder = FileManager.default.temporaryDirectory.appending(path: "notify-\(UUID())")

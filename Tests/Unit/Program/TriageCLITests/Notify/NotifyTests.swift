@@ -10,7 +10,7 @@ import TestSupport
 import Testing
 
 /// The texts and the command of `watch --notify`; `Tests/EndToEnd/engine/front-ends` runs it with a real engine.
-@Suite struct NotifyTests {
+struct NotifyTests {
   private let terminal = Terminal(
     environment: ["PATH": "/usr/bin:/bin", "LOGTRIAGE_DOCKER": "false"], outputIsTerminal: false)
 

@@ -1,7 +1,7 @@
 @testable import Monitoring
 import Testing
 
-@Suite struct OutboxTests {
+struct OutboxTests {
   @Test func aFailedDeliveryIsTriedAgainLaterWithWhatCameSince() {
     var outbox = Outbox(["one"], pause: 10)
     #expect(outbox.begin(at: 0) == "one")

@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 /// The message at the end of an incident, with a settle time of 30 seconds.
-@Suite struct RecoveryTests {
+struct RecoveryTests {
   /// Each phase gives its seconds and the state of api and db: `well`, `unsure` or a cause.
   private func recoveries(_ phases: [(Int, String, String)]) -> [String] {
     var (tracker, now, texts) = (IncidentTracker(settleTime: 30), 0.0, [String]())

@@ -3,7 +3,7 @@ import Rules
 import Testing
 
 /// What a watch keeps of containers that are gone.
-@Suite struct RemovedContainerTests {
+struct RemovedContainerTests {
   private func services(afterJobs count: Int, of service: (Int) -> String) -> [String] {
     var logs = LiveLogs(RuleLibrary([.builtIn]).index)
     for number in 0..<count {

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// A bundle for a ticket: mounted password files and arguments of commands are hidden in it.
-@Suite struct CollectSecretTests {
+struct CollectSecretTests {
   private static let inspection = """
     [{"Id":"idcache","Name":"/stack-cache-1","RestartCount":0,
       "Path":"redis-server","Args":["--requirepass","Args-Pw4411"],

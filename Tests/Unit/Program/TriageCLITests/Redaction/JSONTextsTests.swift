@@ -3,7 +3,7 @@
 import Testing
 
 /// Texts of a JSON document that are changed one by one.
-@Suite struct JSONTextsTests {
+struct JSONTextsTests {
   @Test func aDocumentStaysOneWhateverItsTextsHold() {
     let document = #"{"a" : "say \"x\" now", "b" : ["x", 1]}"#
     let changed = JSONTexts.changed(document) { $0.replacing("x", with: "<\"y\">") }

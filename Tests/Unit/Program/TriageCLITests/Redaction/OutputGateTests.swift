@@ -2,7 +2,7 @@
 import Testing
 
 /// What leaves the process has no secret of the files that were read, and obeys no terminal.
-@Suite struct OutputGateTests {
+struct OutputGateTests {
   private static func run(
     _ words: [String], _ files: [String: String]
   ) -> CommandLineProgram.Outcome {

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Secrets of many kinds in every sort of input, and none in anything that is written.
-@Suite struct PlantedSecretTests {
+struct PlantedSecretTests {
   /// A text with `@` for the secret, and what the secret looks like; `#` becomes a letter for each input.
   private static let kinds: [(text: String, secret: String)] = [
     ("POSTGRES_PASSWORD=@", "hunter#-Zx91q"), ("DB_PASSWORD: @", "pw#-Qm72Lk"),

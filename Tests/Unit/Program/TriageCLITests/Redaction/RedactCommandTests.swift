@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// `logtriage redact`: a text for a ticket.
-@Suite struct RedactCommandTests {
+struct RedactCommandTests {
   private static func redact(_ text: String) -> CommandLineProgram.Outcome {
     RedactCommand.run(arguments: ["-"]) { _ in Array(text.utf8) }
   }

@@ -11,7 +11,7 @@ import TestSupport
 import Testing
 
 /// A bundle without its secrets says what the stack says.
-@Suite struct RedactedBundleTests {
+struct RedactedBundleTests {
   private static let names = [
     "db_password", "htpasswd", "token", "api_key", "secret", "credentials",
   ]

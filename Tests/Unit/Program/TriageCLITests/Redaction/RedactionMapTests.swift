@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// `--redaction-map`: the way back from pseudonyms, for its owner only.
-@Suite struct RedactionMapTests {
+struct RedactionMapTests {
   private static let log =
     "2026-11-23T00:00:01Z FATAL: cannot connect to postgres://app:S3cr3t-pass-w0rd@db:5432/x\n"
 

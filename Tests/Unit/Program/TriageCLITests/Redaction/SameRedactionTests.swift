@@ -7,7 +7,7 @@ import Intake
 import Testing
 
 /// Every output hides what `view` hides.
-@Suite struct SameRedactionTests {
+struct SameRedactionTests {
   private static func stamped(_ text: String) -> String {
     text.split(separator: "\n").map { "2026-01-01T10:00:00.000000000Z \($0)\n" }.joined()
   }

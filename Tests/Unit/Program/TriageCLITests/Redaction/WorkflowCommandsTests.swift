@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Quoted text gives no command to a CI runner.
-@Suite struct WorkflowCommandsTests {
+struct WorkflowCommandsTests {
   @Test(arguments: [
     ("a\n    ::error::made up\n", "a\n    : :error::made up\n"),
     ("\u{a0}::set-output name=a::b", "\u{a0}: :set-output name=a::b"),

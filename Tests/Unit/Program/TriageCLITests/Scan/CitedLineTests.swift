@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// The decisive line of a record is cited with its own number in the input.
-@Suite struct CitedLineTests {
+struct CitedLineTests {
   private static let reason = "PermissionError: [Errno 13] Permission denied: '/data/app.db'"
 
   private static func traceback(frames: Int) -> [String] {

@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Which lines of saved logs are analysed with --since, --until, --service and --grep.
-@Suite struct LineSelectionTests {
+struct LineSelectionTests {
   private static let web = """
     2026-11-23T10:00:00.000000000Z INFO started
     2026-11-23T10:00:01.000000000Z ERROR cannot open /data/till: No such file or directory

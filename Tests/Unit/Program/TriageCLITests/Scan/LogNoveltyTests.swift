@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// What is told as new beside a baseline, and in which order.
-@Suite struct LogNoveltyTests {
+struct LogNoveltyTests {
   /// Lines with a time each, one second after another.
   private static func log(_ lines: [(level: String, rest: String)]) -> String {
     lines.enumerated().map { number, line in

@@ -11,7 +11,7 @@ import TestSupport
 import Testing
 
 /// Logs that are read in parts say what they say as a whole.
-@Suite struct LogPartTests {
+struct LogPartTests {
   private static let index = ScannedSamples.index
 
   /// Every log of the samples with its parts cut at random places.

@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Long logs are read in pieces by several threads; they say what one thread reads.
-@Suite struct LogReadingTests {
+struct LogReadingTests {
   /// The logs of a sample as compose would write them, its services in turn at random.
   private static func combined(_ name: String, _ random: inout SeededGenerator) throws -> String {
     let folder = Repository.samples.appending(path: "\(name)/logs")

@@ -10,7 +10,7 @@ import TestSupport
 import Testing
 
 /// The three shapes in which a recording holds its logs give the same findings.
-@Suite struct LogShapeTests {
+struct LogShapeTests {
   /// `Tests/EndToEnd/reports/sweeps.py` checks all recordings.
   static let recordings = ["pg-wrong-password-app", "healthy-nginx-404s"]
 

@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// Readers at different speeds that share ranges of a file.
-@Suite struct ReadingQueueTests {
+struct ReadingQueueTests {
   private typealias Queue = ReadingQueue<[UInt8]>
 
   private static let lines: [String] = (0..<3000).map { number in

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// What stands around quoted lines with --context.
-@Suite struct SurroundingLinesTests {
+struct SurroundingLinesTests {
   private static func run(_ log: String, _ options: [String]) throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("web.log", log)

@@ -5,7 +5,7 @@ import Rules
 import Testing
 
 /// Warnings and errors that no signature matches.
-@Suite struct UnexplainedLinesTests {
+struct UnexplainedLinesTests {
   private static func templates(_ lines: [String]) throws -> [String] {
     let log = lines.map { "2026-01-02 03:04:05 \($0)\n" }.joined()
     let index = RuleLibrary.empty.index

@@ -5,7 +5,7 @@ import Testing
 @testable import TriageCLI
 
 /// An incident needs a symptom, and a cause needs a link to it.
-@Suite struct CauseLinkTests {
+struct CauseLinkTests {
   private static func causes(_ report: [String: Any]) -> [String] {
     (report["causes"] as? [[String: Any]] ?? []).filter { $0["guess"] as? Bool != true }
       .compactMap { $0["id"] as? String }

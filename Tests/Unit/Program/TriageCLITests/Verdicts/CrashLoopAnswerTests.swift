@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// The whole answer at each second of a crash loop of `api`, whose client `web` keeps complaining.
-@Suite struct CrashLoopAnswerTests {
+struct CrashLoopAnswerTests {
   private static let fatal = "FATAL: open /data/key: permission denied"
 
   /// Runs of `length` seconds, with a pause of two seconds after each.

@@ -6,7 +6,7 @@ import Rules
 import Testing
 
 /// Volumes that do not lie where a product keeps its data.
-@Suite struct DataBesideVolumeTests {
+struct DataBesideVolumeTests {
   private static let knowledge = RuleLibrary([
     PatternFolder([
       PatternFile(

@@ -1,7 +1,7 @@
 import Testing
 
 /// What clients and operators do to a working service, each beside the fault that looks like it.
-@Suite struct EverydayTrafficTests {
+struct EverydayTrafficTests {
   private func access(_ path: String, _ status: Int, from client: Int = 1) -> String {
     #"10.0.0.\#(client) - - "GET \#(path) HTTP/1.1" \#(status) 31"#
   }

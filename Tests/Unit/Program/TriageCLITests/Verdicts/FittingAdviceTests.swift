@@ -9,7 +9,7 @@ private func crashed(_ lines: String..., image: String = "shop:1", keys: String 
   return stack
 }
 
-@Suite struct FittingAdviceTests {
+struct FittingAdviceTests {
   private let noDriver = "RuntimeError: Found no NVIDIA driver on your system."
   private let noFile = "FATAL open /etc/shop/rules.conf: no such file or directory"
 
@@ -152,7 +152,7 @@ private func crashed(_ lines: String..., image: String = "shop:1", keys: String 
   }
 }
 
-@Suite struct UpgradeReportTests {
+struct UpgradeReportTests {
   private static let error = "FATAL unknown option 'shelf_count'"
 
   @Test(arguments: [

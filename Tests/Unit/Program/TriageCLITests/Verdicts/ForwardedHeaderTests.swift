@@ -1,7 +1,7 @@
 import Testing
 
 /// Everything runs behind nginx, and each form is refused.
-@Suite struct ForwardedHeaderTests {
+struct ForwardedHeaderTests {
   private func report(host: String, status: Int, reason: String? = nil) throws -> String {
     var stack = MadeStack()
     stack.files["compose.yaml"] = """

@@ -9,7 +9,7 @@ import TestSupport
 import Testing
 
 /// What people expect of any command-line tool.
-@Suite struct HabitTests {
+struct HabitTests {
   /// No engine answers here.
   private static let terminal = Terminal(
     environment: ["LOGTRIAGE_DOCKER": "/no/such/docker"], outputIsTerminal: false)

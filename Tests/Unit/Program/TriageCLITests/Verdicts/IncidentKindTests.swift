@@ -5,7 +5,7 @@ import Testing
 @testable import TriageCLI
 
 /// Slow, stalled and down work, each beside the everyday event that looks like it.
-@Suite struct IncidentKindTests {
+struct IncidentKindTests {
   private typealias Log = TimedStackLog
   private typealias Told = ToldIncidents
 

@@ -1,7 +1,7 @@
 import Testing
 
 /// From saved stacks to services, incidents and causes.
-@Suite struct IncidentTests {
+struct IncidentTests {
   private static let denied = #"FATAL:  password authentication failed for user "report""#
 
   /// A database that refuses a login each second, and an API that has crashed for another reason.

@@ -1,7 +1,7 @@
 import Testing
 
 /// A report says what is known: what is over, what goes on, and what the first cause leaves open.
-@Suite struct KnownFactsTests {
+struct KnownFactsTests {
   private static let ready = "LOG:  database system is ready to accept connections"
   private static let denied = #"FATAL:  password authentication failed for user "shop""#
 

@@ -4,7 +4,7 @@ import Testing
 @testable import TriageCLI
 
 /// What the form of a line, and not its words, says about a failure.
-@Suite struct LineStructureTests {
+struct LineStructureTests {
   private func report(_ lines: [(second: Int, text: String)]) throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("api.log", lines.map { "\(MadeStack.time($0.second)) \($0.text)\n" }.joined())

@@ -4,7 +4,7 @@ import Testing
 @testable import TriageCLI
 
 /// The output of `docker compose logs` alone, where the order of lines stands in for the state.
-@Suite struct LogOrderTests {
+struct LogOrderTests {
   private static func report(_ parts: [String]...) throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("paste.log", parts.joined().joined(separator: "\n") + "\n")

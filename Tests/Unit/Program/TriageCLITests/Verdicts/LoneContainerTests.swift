@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// The log and `docker inspect` of a container that exited, as people attach them to a ticket.
-@Suite struct LoneContainerTests {
+struct LoneContainerTests {
   private static func report(_ line: String, inspected: [String] = ["app"]) throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("app.log", "2026-01-01T10:01:00.000000000Z \(line)\n")

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// A container that ran for long has everyday errors in its log, far above the reason of its end.
-@Suite struct LongRunTests {
+struct LongRunTests {
   private static let things = "order cart coupon avatar feed mail tag note".split(separator: " ")
   /// More kinds of errors than are kept from the front of a log, and work behind them.
   private static let everyday =

@@ -1,7 +1,7 @@
 import Testing
 
 /// A mismatch is the cause unless the lines of the failing run point elsewhere.
-@Suite struct MismatchCauseTests {
+struct MismatchCauseTests {
   private static let mute = "Startup aborted. See the documentation for help."
 
   private static func stack(

@@ -5,7 +5,7 @@ import Testing
 @testable import TriageCLI
 
 /// What holds for every recorded stack, whatever its fault.
-@Suite struct OneAnswerTests {
+struct OneAnswerTests {
   private struct Report: Decodable {
     struct Service: Decodable { let name, state: String }
     struct Incident: Decodable {

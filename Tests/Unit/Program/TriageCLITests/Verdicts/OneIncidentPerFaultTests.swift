@@ -1,7 +1,7 @@
 import Testing
 
 /// Faults that overlap, come and go, or leave no error.
-@Suite struct OneIncidentPerFaultTests {
+struct OneIncidentPerFaultTests {
   private static let noStock = "ERROR the stock table is not loaded"
   private static let noRates = "ERROR the rates are out of date"
 

@@ -5,7 +5,7 @@ import Testing
 @testable import TriageCLI
 
 /// The verdict, the list of errors and `view` give a line the same level.
-@Suite struct OneLevelTests {
+struct OneLevelTests {
   private let folder: TemporaryFolder
 
   init() throws { folder = try TemporaryFolder() }

@@ -8,7 +8,7 @@ import Testing
 @testable import TriageCLI
 
 /// Faults that no edit caused, from the files of a bundle to the report.
-@Suite struct OperatingFaultTests {
+struct OperatingFaultTests {
   private let folder: TemporaryFolder
 
   init() throws { folder = try TemporaryFolder() }

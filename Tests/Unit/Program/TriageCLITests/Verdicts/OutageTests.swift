@@ -5,7 +5,7 @@ import Testing
 @testable import TriageCLI
 
 /// What happened, when, and how bad it was, from the output of `docker compose logs -t`.
-@Suite struct OutageTests {
+struct OutageTests {
   private struct Night {
     private(set) var lines: [String] = []
 

@@ -1,7 +1,7 @@
 import Testing
 
 /// What inspect says of a container that the user built or mounts his code into.
-@Suite struct OwnImageTests {
+struct OwnImageTests {
   @Test(arguments: ["redis-demo", "shop"])
   func theProjectsNameDoesNotMakeAClientTheServer(project: String) throws {
     var stack = MadeStack()

@@ -7,7 +7,7 @@ import Testing
 @testable import TriageCLI
 
 /// A saved or piped log has the refusal of a login that logtriage itself has tried.
-@Suite struct OwnLoginTests {
+struct OwnLoginTests {
   private static let refusal = "FATAL:  password authentication failed for user \"postgres\""
 
   @Test(arguments: [(60, false), (30, true)])

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// A report keeps paths readable, and its input intact.
-@Suite struct OwnStackTests {
+struct OwnStackTests {
   @Test(arguments: [("/srv/store/", true), ("Zq9v/store/", false)])
   func aLongPathIsNoKey(front: String, isShown: Bool) {
     let name = front + "vector73f8bf64node/fKGmqw3I7WTZ/segments/objects/length"

@@ -1,7 +1,7 @@
 import Testing
 
 /// The line that an error is about reaches every form of the report.
-@Suite struct PlaceReportTests {
+struct PlaceReportTests {
   private static let compose = """
     services:
       app:

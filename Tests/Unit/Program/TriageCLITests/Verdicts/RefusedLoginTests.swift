@@ -1,7 +1,7 @@
 import Testing
 
 /// Every restarted PostgreSQL says that it skips its initialization, so that line proves no fault.
-@Suite struct RefusedLoginTests {
+struct RefusedLoginTests {
   @Test(arguments: [(1, "HEALTHY"), (5, "FAULTY")])
   func oneMistypedPasswordIsNoFault(refusals: Int, verdict: String) throws {
     var stack = MadeStack()

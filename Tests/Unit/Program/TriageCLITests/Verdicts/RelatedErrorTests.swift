@@ -1,7 +1,7 @@
 import Testing
 
 /// Whether the errors of several services are one incident, and whose it is.
-@Suite struct RelatedErrorTests {
+struct RelatedErrorTests {
   private static let compose = """
     services:
       broker: {image: 'rabbitmq:4'}

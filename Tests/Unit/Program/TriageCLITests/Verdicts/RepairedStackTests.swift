@@ -1,7 +1,7 @@
 import Testing
 
 /// Logs keep the errors of a fault that was mended; later requests and restarts tell what holds now.
-@Suite struct RepairedStackTests {
+struct RepairedStackTests {
   private static let missing = #"FATAL:  database "orders" does not exist"#
   private static let crowded = "FATAL:  sorry, too many clients already"
 

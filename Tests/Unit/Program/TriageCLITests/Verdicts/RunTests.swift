@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Stacks that are edited, restarted and broken again.
-@Suite struct RunTests {
+struct RunTests {
   private static let exception = [
     "Traceback (most recent call last):", #"  File "/app/shop.py", line 15, in items"#,
     "    return rows(curr)", "NameError: name 'curr' is not defined",

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// The reports of `samples/`, whole, as a person reads them.
-@Suite struct SampleTests {
+struct SampleTests {
   static let names = [
     "async-replication-disabled", "broken-build", "connection-leak", "healthy-cluster",
     "naive-repair-lost-schema",

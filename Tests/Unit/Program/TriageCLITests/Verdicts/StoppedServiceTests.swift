@@ -1,7 +1,7 @@
 import Testing
 
 /// A stack with a stopped service is not healthy, although nothing crashed and nobody complains.
-@Suite struct StoppedServiceTests {
+struct StoppedServiceTests {
   private static func stack(web: String = "") -> MadeStack {
     var stack = MadeStack()
     stack.add("api")

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// A container may run while the program in it is dead.
-@Suite struct StuckProgramTests {
+struct StuckProgramTests {
   private static let ready = "Server listening on 0.0.0.0:80"
   private static let broken = "sqlite3.OperationalError: no such table: orders"
   private static let refused = "ERROR dial tcp 10.0.0.7:81: connect: connection refused"

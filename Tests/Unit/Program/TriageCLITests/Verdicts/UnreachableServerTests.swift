@@ -1,7 +1,7 @@
 import Testing
 
 /// A proxy's errors belong to the server that it cannot reach, and to no other service.
-@Suite struct UnreachableServerTests {
+struct UnreachableServerTests {
   private func proxy(failing error: String) -> MadeStack {
     var stack = MadeStack()
     stack.add("web", image: "nginx:1.27", address: "172.18.0.2")

@@ -4,7 +4,7 @@ import Testing
 @testable import TriageCLI
 
 /// Only the work that failed shows a recovery, and only a run that ended badly a crash.
-@Suite struct WorkRecoveryTests {
+struct WorkRecoveryTests {
   private static let ready = "INFO Server listening on 0.0.0.0:80"
 
   private static func report(_ lines: [String]) throws -> String {

@@ -4,7 +4,7 @@ import Testing
 @testable import TriageCLI
 
 /// The verdict on a saved log follows from its work and its runs, without any cause.
-@Suite struct WorkSinceTests {
+struct WorkSinceTests {
   private static func isFaulty(_ lines: [String]) throws -> Bool {
     try report(lines).hasPrefix("FAULTY")
   }

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// What a log alone says of a program that goes on working, and of the reason in a line.
-@Suite struct WorkingProgramTests {
+struct WorkingProgramTests {
   private static func report(_ logs: [String: [String]]) throws -> String {
     let folder = try TemporaryFolder()
     for (name, lines) in logs { try folder.write(name, lines.map { $0 + "\n" }.joined()) }

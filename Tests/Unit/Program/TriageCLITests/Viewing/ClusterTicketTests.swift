@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// What the ticket of a cluster says before its first section.
-@Suite struct ClusterTicketTests {
+struct ClusterTicketTests {
   private static func ticket(_ sample: String) -> String {
     let path = Repository.samples.appending(path: sample).path()
     return AnalyzeCommand.run(arguments: [path, "--format", "html"]).output

@@ -5,7 +5,7 @@ import Testing
 @testable import TriageCLI
 
 /// Every report lists the errors, and `errors` prints all of them.
-@Suite struct ErrorListTests {
+struct ErrorListTests {
   private static func request(_ route: String, _ status: Int) -> String {
     #"INFO:     10.0.0.1:4000 - "\#(route) HTTP/1.1" \#(status)"#
   }

@@ -2,7 +2,7 @@
 import TestSupport
 import Testing
 
-@Suite struct EventReportTests {
+struct EventReportTests {
   /// The report on a log with one line for each second.
   private static func report(_ runs: (line: String, count: Int)...) throws -> String {
     let lines = runs.flatMap { Array(repeating: $0.line, count: $0.count) }

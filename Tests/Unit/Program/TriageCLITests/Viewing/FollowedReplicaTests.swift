@@ -6,7 +6,7 @@ import Testing
 import Viewing
 
 /// Followed containers are kept apart.
-@Suite struct FollowedReplicaTests {
+struct FollowedReplicaTests {
   @Test(arguments: [
     ("shop-web-2", "web", "web-2"), ("shop_web_1", "web", "web_1"), ("node-1", "node-1", nil),
     ("till", "web", nil),

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// A secret that only an unprinted line labels.
-@Suite struct LoggedSecretTests {
+struct LoggedSecretTests {
   private static let secret = "Wm4tRx81bQz6"
   private static let label = "start with DB_PASSWORD=\(secret)"
 

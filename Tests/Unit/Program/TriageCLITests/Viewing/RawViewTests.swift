@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// `view --raw` loses and invents no line, whatever the form of its source.
-@Suite struct RawViewTests {
+struct RawViewTests {
   enum Form: CaseIterable {
     case plain, stamped, jsonFile, containerRuntime, compose, composeByService, gzip, archive,
       rotated

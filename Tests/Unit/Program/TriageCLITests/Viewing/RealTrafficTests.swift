@@ -2,7 +2,7 @@
 import TestSupport
 import Testing
 
-@Suite struct RealTrafficTests {
+struct RealTrafficTests {
   private static let names: [String] = "bcdfghjklmnpqrstvwxz".flatMap { first in
     "bcdfghjklmnpqrstvwxz".map { last in "\(first)o\(last)" }
   }

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// `view` drops and rewords no line.
-@Suite struct SavedFileViewTests {
+struct SavedFileViewTests {
   private static func viewed(_ text: String, _ options: String...) throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("saved.log", text)

@@ -1,7 +1,7 @@
 import Testing
 
 /// The short report says each thing once, and keeps what is new.
-@Suite struct ShortReportTests {
+struct ShortReportTests {
   private static let trace = [
     "Traceback (most recent call last):", #"  File "/app/pay.py", line 3, in pay"#,
     "KeyError: 'till'",

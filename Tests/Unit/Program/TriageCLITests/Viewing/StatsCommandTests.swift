@@ -4,7 +4,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite struct StatsCommandTests {
+struct StatsCommandTests {
   private static func request(
     _ second: Int, _ path: String = "/items", status: Int = 200, milliseconds: Int = 20,
     more: String = ""

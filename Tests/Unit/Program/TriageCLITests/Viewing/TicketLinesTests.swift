@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// The lines around an outage in HTML; `Tests/EndToEnd/reports/browser` uses their filter.
-@Suite struct TicketLinesTests {
+struct TicketLinesTests {
   private static func ticket(errors: Int) throws -> String {
     let folder = try TemporaryFolder()
     let work = (0..<300).map { "\(MadeStack.time($0)) INFO \"GET /early/\($0) HTTP/1.1\" 200 1" }

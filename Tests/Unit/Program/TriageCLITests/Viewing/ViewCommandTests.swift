@@ -6,7 +6,7 @@ import Redaction
 import TestSupport
 import Testing
 
-@Suite struct ViewCommandTests {
+struct ViewCommandTests {
   private static func stamped(_ lines: [(second: Int, text: String)]) -> String {
     lines.map { "\(MadeStack.time($0.second)) \($0.text)\n" }.joined()
   }

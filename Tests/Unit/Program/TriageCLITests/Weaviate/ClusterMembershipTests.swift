@@ -5,7 +5,7 @@ import Testing
 @testable import Weaviate
 
 /// Which servers are one cluster.
-@Suite struct ClusterMembershipTests {
+struct ClusterMembershipTests {
   private static func project(_ environments: [String], extra: String = "") -> ComposeProject {
     let services: [String] = zip(["alpha", "beta", "gamma", "omega"], environments).map {
       "  \($0): {image: 'semitechnologies/weaviate:1.32.5', environment: {\($1)}}\n"

@@ -1,7 +1,7 @@
 import Testing
 
 /// The causes and plans of reports about Weaviate nodes.
-@Suite struct ClusterPlanTests {
+struct ClusterPlanTests {
   /// Running nodes that join the first one.
   private static func stack(_ names: [String], settings: String = "") -> WeaviateStack {
     var stack = WeaviateStack()

@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// The shell functions of the steps about Weaviate, run by a real shell with stand-ins for programs.
-@Suite struct ClusterShellTests {
+struct ClusterShellTests {
   private static func run(
     _ command: String, curl: String = "return 7", wantsKey: Bool = false
   ) throws -> String {

@@ -5,7 +5,7 @@ import WeaviateAdmin
 
 @testable import WeaviateTriage
 
-@Suite struct LastingDamageTests {
+struct LastingDamageTests {
   @Test(arguments: [("killed", true), ("other", false)])
   func aKillAtTheMemoryLimitStandsWhileItsNodeIsDamaged(damaged: String, stands: Bool) {
     let kill = Finding(

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// The reports on bundles of live clusters, and on the same bundles with one thing changed.
-@Suite struct LiveClusterReportTests {
+struct LiveClusterReportTests {
   private func path(_ name: String) throws -> URL {
     Repository.recorded.appending(path: "faults/weaviate-clusters/\(name)")
   }

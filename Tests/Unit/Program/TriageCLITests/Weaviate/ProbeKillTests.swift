@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// The probe as a program of its own, ended with SIGKILL at every one of its requests to objects.
-@Suite struct ProbeKillTests {
+struct ProbeKillTests {
   /// Ends a process at its n-th request to objects.
   private final class Killer: Sendable {
     private let state = Mutex((count: 0, process: pid_t(0)))

@@ -3,7 +3,7 @@ import Testing
 
 @testable import TriageCLI
 
-@Suite struct RepairVerbsTests {
+struct RepairVerbsTests {
   @Test func remediesCanNameEveryRepairCommand() {
     #expect(Set(ClusterVerb.allCases) == Set(CommandRegistry.repairs.map { $0.verb }))
   }

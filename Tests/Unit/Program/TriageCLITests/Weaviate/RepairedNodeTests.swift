@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// A repaired container keeps its old lines; only later ones can show that a fault is over.
-@Suite struct RepairedNodeTests {
+struct RepairedNodeTests {
   private typealias Line = (level: String, message: String)
 
   private static let start: Line = ("info", #"auto schema enabled setting is set to \"true\""#)

@@ -5,7 +5,7 @@ import Findings
 import Testing
 import Weaviate
 
-@Suite struct UncleanEndsTests {
+struct UncleanEndsTests {
   private static func isSuspected(
     log: String = "", events: [ContainerEvent] = [], _ node: ContainerInspection = .init()
   ) -> Bool {

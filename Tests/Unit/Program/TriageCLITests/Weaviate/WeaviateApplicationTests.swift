@@ -1,7 +1,7 @@
 import Testing
 
 /// One Weaviate node and its application, from the files to the report.
-@Suite struct WeaviateApplicationTests {
+struct WeaviateApplicationTests {
   private static func stack(nodes: [String] = ["w"]) -> WeaviateStack {
     var stack = WeaviateStack()
     let services = nodes.map { name in

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// What a report says of Weaviate nodes that cannot speak for themselves.
-@Suite struct WeaviateNodeReportTests {
+struct WeaviateNodeReportTests {
   private static let image = "semitechnologies/weaviate"
 
   /// The events of a node of 1.39.0 that has run another version for a while.

@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Advice about Weaviate that could lose data, and where API keys may go.
-@Suite struct WeaviateSafetyTests {
+struct WeaviateSafetyTests {
   @Test(arguments: [true, false])
   func onlyAnotherServiceSharesAVolume(isOneOff: Bool) throws {
     var stack = WeaviateStack()

@@ -1,7 +1,7 @@
 import Testing
 
 /// A server that was recreated onto a new volume works, and may have lost its data.
-@Suite struct AddedDataMountTests {
+struct AddedDataMountTests {
   private static let dataFolder = "/var/lib/postgresql/data"
 
   private func deploy(mountingAt target: String, in project: MadeProject) throws -> String {

@@ -10,7 +10,7 @@ import Testing
 @testable import TriageCLI
 
 /// An error without a known cause leads to the lines that explain it, and to no secret.
-@Suite struct BriefingTests {
+struct BriefingTests {
   private let project: MadeProject
 
   private static let trace = """

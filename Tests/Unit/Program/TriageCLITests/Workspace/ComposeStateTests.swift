@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// The states between a project's files and its containers are causes or risks.
-@Suite struct ComposeStateTests {
+struct ComposeStateTests {
   @Test(arguments: [("migrate && serve", true), ("sh -c 'migrate && serve'", false)])
   func aServerThatEndsAfterItsFirstCommandLacksAShell(command: String, lacksShell: Bool) throws {
     let project = try MadeProject(

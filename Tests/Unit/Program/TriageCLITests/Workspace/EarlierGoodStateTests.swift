@@ -2,7 +2,7 @@
 import Foundation
 import Testing
 
-@Suite struct EarlierGoodStateTests {
+struct EarlierGoodStateTests {
   /// One ordinary kind with the hash 7, in the two tables that an activity had.
   private static let text = """
     {"activity":{"answered":0,"failures":{"count":0,"kept":[]},"hasReplicas":false,

@@ -3,7 +3,7 @@ import Testing
 @testable import TriageCLI
 
 /// A database that is missing although its server's settings name it was named after the first start.
-@Suite struct FirstStartTests {
+struct FirstStartTests {
   private static let postgres = #"psql: error: FATAL: database "store" does not exist"#
   private static let changed = "changed after the first start, unless"
 

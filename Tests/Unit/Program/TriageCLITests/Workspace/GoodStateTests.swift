@@ -5,7 +5,7 @@ import Foundation
 import Testing
 
 /// A stack that was seen well is compared with that state after an edit.
-@Suite struct GoodStateTests {
+struct GoodStateTests {
   private static let compose = """
     services:
       api:

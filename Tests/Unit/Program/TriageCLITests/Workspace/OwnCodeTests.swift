@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// A stack trace leads to the line of the user's own code.
-@Suite struct OwnCodeTests {
+struct OwnCodeTests {
   private static let python = """
     Traceback (most recent call last):
       File "/usr/lib/python3/dist-packages/flask/app.py", line 88, in run

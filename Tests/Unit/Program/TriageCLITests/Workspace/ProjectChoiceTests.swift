@@ -5,7 +5,7 @@ import Redaction
 import Testing
 
 /// A project is found as `docker compose` finds it.
-@Suite struct ProjectChoiceTests {
+struct ProjectChoiceTests {
   private static func project() throws -> MadeProject {
     let project = try MadeProject("services: {api: {image: 'shop:1'}}")
     try project.save("api/shop.py", "log.warning('ERROR: no cart')\n")

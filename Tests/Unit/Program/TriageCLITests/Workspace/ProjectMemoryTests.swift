@@ -11,7 +11,7 @@ import TestSupport
 import Testing
 
 /// The parts of remembering that need no engine.
-@Suite struct ProjectMemoryTests {
+struct ProjectMemoryTests {
   private func time(_ second: Int) -> Timestamp {
     Timestamp(nanoseconds: Int64(1_700_000_000 + second) * 1_000_000_000)
   }

@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// The options of compose select the same project in every command, and complete a saved bundle.
-@Suite struct ProjectOptionTests {
+struct ProjectOptionTests {
   private static func watched(_ words: [String], _ project: MadeProject) throws -> String? {
     let words = try CommandWords(words, of: WatchCommand.syntax)
     return try WatchOptions(words, project.terminal.environment).choice.project

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// The report names what changed before a service began to fail.
-@Suite struct RecentChangeTests {
+struct RecentChangeTests {
   private static let compose = """
     services:
       api:

@@ -1,7 +1,7 @@
 import Testing
 
 /// A program that goes on although it rejects a line of its files.
-@Suite struct RejectedSettingTests {
+struct RejectedSettingTests {
   private static let error = "ERROR: parse error in /srv/site/routes.xml at line 2"
 
   private static func report(

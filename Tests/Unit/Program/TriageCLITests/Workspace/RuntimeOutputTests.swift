@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// What real runtimes and compilers print leads to the mistake in a mounted file.
-@Suite struct RuntimeOutputTests {
+struct RuntimeOutputTests {
   private static let mistakes: [(file: String, headline: String, log: String)] = [
     ("main.go", "compile error: undefined: d", "# shop\n./main.go:2:9: undefined: d"),
     (

@@ -4,7 +4,7 @@ import Intake
 import Testing
 
 /// A saved log is read with the project in whose folder it lies.
-@Suite struct SavedLogTests {
+struct SavedLogTests {
   private static let trace = "TypeError: no cart\n    at open (/app/shop.js:1:6)\n"
 
   private static func hasFiles(in folder: String) -> Bool {

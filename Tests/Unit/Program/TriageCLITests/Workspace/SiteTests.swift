@@ -10,7 +10,7 @@ import TestSupport
 import Testing
 
 /// Paths and commands at sites other than Compose on a local engine.
-@Suite struct SiteTests {
+struct SiteTests {
   private static func container(config: String = "", source: String = "/a") throws
     -> ContainerInspection
   {

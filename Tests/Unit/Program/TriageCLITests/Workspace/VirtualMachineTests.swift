@@ -3,7 +3,7 @@
 import Testing
 
 /// Reports on Docker Desktop, OrbStack, Colima and WSL, from recorded answers in a made project.
-@Suite struct VirtualMachineTests {
+struct VirtualMachineTests {
   typealias Engine = RecordedAnswers.Engine
 
   private static func project(

@@ -2,7 +2,7 @@
 import Testing
 
 /// Logs hold base64 in forms that Foundation's decoder rejects.
-@Suite struct Base64Tests {
+struct Base64Tests {
   @Test(
     arguments: [
       ("YWJj", "abc"), ("YWI=", "ab"), ("YWI", "ab"), ("YQ==", "a"), ("YWJjZ", "abc"),

@@ -2,7 +2,7 @@
 import Testing
 
 /// Which IP addresses reveal where a stack runs.
-@Suite struct PublicAddressTests {
+struct PublicAddressTests {
   private static func redact(_ text: String) -> String {
     var redactor = Redactor(hidesAddresses: true)
     return redactor.redact(text)

@@ -2,7 +2,7 @@
 import Testing
 
 /// `docker inspect` in a bundle has to stay JSON.
-@Suite struct RedactedJSONTests {
+struct RedactedJSONTests {
   @Test(arguments: [
     "[\n  \"DB_PASSWORD=\",\n  \"A=b\"\n]", #"["DB_PASSWORD=","A=b"]"#, #"["DB_PASSWORD="]"#,
     "{\n  \"password-app_default\": {\n    \"a\": 1\n  }\n}", "{\n  \"secret\": {},\n  \"a\": 1\n}",

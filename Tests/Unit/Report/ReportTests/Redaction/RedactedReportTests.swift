@@ -6,7 +6,7 @@ import Findings
 import Foundation
 import Testing
 
-@Suite struct RedactedReportTests {
+struct RedactedReportTests {
   /// Every form of a report, in which no secret may stand.
   static let forms: [(name: String, render: @Sendable (TriageReport) -> String)] = [
     ("terminal", { TerminalRenderer(columns: 200, detail: .verbose).render($0) }),

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// The scanner gives valid spans for every sample, wherever the sample is cut.
-@Suite struct RedactionCutTests {
+struct RedactionCutTests {
   private static func samples() throws -> [[UInt8]] {
     let folder = Repository.root.appending(path: "Tests/Unit/Report/ReportTests/Secrets")
     let files = try FileManager.default.contentsOfDirectory(atPath: folder.path).sorted()

@@ -3,7 +3,7 @@ import Foundation
 import Testing
 import TestSupport
 
-@Suite struct RedactorTests {
+struct RedactorTests {
   /// A text, the secret in it, and the kind by which it must be hidden.
   static let planted: [(text: String, secret: String, kind: SecretKind)] = [
     ("POSTGRES_PASSWORD=hunter2", "hunter2", .password),

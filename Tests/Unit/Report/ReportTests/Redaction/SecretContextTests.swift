@@ -2,7 +2,7 @@
 import Testing
 
 /// The words around a value decide whether it is hidden; each pair differs in little else.
-@Suite struct SecretContextTests {
+struct SecretContextTests {
   private static func isHidden(_ text: String) -> Bool { Redactor().holdsSecret(text) }
 
   @Test(arguments: [

@@ -3,7 +3,7 @@ import Findings
 import Testing
 
 /// A secret is hidden to its end and no further, also where text is coloured, cut or interpolated.
-@Suite struct SecretExtentTests {
+struct SecretExtentTests {
   private static func redacted(_ text: String, knowing settings: String = "") -> String {
     var redactor = Redactor()
     redactor.learn(settings)

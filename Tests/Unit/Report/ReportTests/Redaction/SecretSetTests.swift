@@ -7,7 +7,7 @@ import Testing
 ///
 /// `Secrets/planted*.txt` mark each secret with ⟦ and ⟧; `Secrets/harmless*.txt` have lines that speak
 /// of secrets and hold none. `↵` is a line end and `␛` is ESC.
-@Suite struct SecretSetTests {
+struct SecretSetTests {
   private static func lines(_ name: String) throws -> [String] {
     let file = Repository.root.appending(path: "Tests/Unit/Report/ReportTests/Secrets/\(name).txt")
     return try String(contentsOf: file, encoding: .utf8).split(separator: "\n").map {

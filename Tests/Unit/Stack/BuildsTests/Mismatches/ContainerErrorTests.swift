@@ -3,7 +3,7 @@ import StackModel
 import Testing
 
 /// The error of a container gets an edit where the files show its reason, and none where they do not.
-@Suite struct ContainerErrorTests {
+struct ContainerErrorTests {
   private static let node = "FROM node:22-alpine\nWORKDIR /app\n"
   private static let python = "FROM python:3.13-slim\nWORKDIR /app\n"
 

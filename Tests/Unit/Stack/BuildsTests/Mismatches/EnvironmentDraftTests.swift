@@ -2,7 +2,7 @@ import StackModel
 import Testing
 
 /// An env file is filled in from the stack, and nothing that the user or a server has is replaced.
-@Suite struct EnvironmentDraftTests {
+struct EnvironmentDraftTests {
   private static let mark = "${GENERATED_SECRET_1:?}"
   private static let compose = """
     services:

@@ -5,7 +5,7 @@ import YAML
 @testable import FileMismatches
 
 /// A failed build is led to its error, its instruction and, where that is certain, its edit.
-@Suite struct FailedBuildTests {
+struct FailedBuildTests {
   private static let output = """
     #7 [api 2/2] RUN make
     #7 0.10 a.c:1:10: fatal error: zlib.h: No such file or directory

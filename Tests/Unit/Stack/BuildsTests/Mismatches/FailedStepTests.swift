@@ -4,7 +4,7 @@ import Testing
 @testable import FileMismatches
 
 /// A failed step shows its first error, or else its last line, for the right service.
-@Suite struct FailedStepTests {
+struct FailedStepTests {
   private static func failure(_ text: String) -> FailedBuild? {
     FailedBuild(Array(text.utf8), source: "-")
   }

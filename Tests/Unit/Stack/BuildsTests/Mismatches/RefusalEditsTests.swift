@@ -4,7 +4,7 @@ import StackModel
 import Testing
 
 /// A file that Compose refuses gets an edit only where no setting and no data can be lost by it.
-@Suite struct RefusalEditsTests {
+struct RefusalEditsTests {
   private func edits(of project: WrittenProject) throws -> RefusalEdits {
     RefusalEdits(project.stack.project, readFile: try #require(project.stack.files.readFile))
   }

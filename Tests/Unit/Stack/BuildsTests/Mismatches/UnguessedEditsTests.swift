@@ -4,7 +4,7 @@ import StackModel
 import Testing
 
 /// The failures of a fresh clone get their edit, and no edit rests on a guess.
-@Suite struct UnguessedEditsTests {
+struct UnguessedEditsTests {
   private static let install = "RUN apt-get update && apt-get install -y netcat libasound2"
 
   @Test(arguments: [

@@ -7,7 +7,7 @@ import Findings
 import TestSupport
 import Testing
 
-@Suite struct ComposeChecksTests {
+struct ComposeChecksTests {
   static let cases =
     CheckCase.cluster + CheckCase.node + CheckCase.stack + CheckCase.limits
     + CheckCase.project + CheckCase.refused + CheckCase.releases + CheckCase.application

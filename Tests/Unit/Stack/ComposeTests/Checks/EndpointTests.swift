@@ -3,7 +3,7 @@
 import Findings
 import Testing
 
-@Suite struct EndpointTests {
+struct EndpointTests {
   @Test(arguments: [
     (
       "postgresql+psycopg2://u:p%40ss@db:5433/shop?sslmode=require",

@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Stacks that work, each of a kind on which a check once warned.
-@Suite struct FalseAlarmTests {
+struct FalseAlarmTests {
   @Test(arguments: [(",INSIDE_ONLY://kafka:29092", false), ("", true)])
   func kafkaMayAdvertiseLocalhostBesideItsName(second: String, isReported: Bool) {
     let text = """

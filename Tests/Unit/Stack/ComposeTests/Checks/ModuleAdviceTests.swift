@@ -6,7 +6,7 @@ import Findings
 import Testing
 
 /// What a missing module service or setting is replaced with.
-@Suite struct ModuleAdviceTests {
+struct ModuleAdviceTests {
   private static func fixes(_ rule: String, _ settings: [String: String], rest: String) -> [String?]
   {
     let text = NodesText(count: 1, all: settings, rest: rest).text

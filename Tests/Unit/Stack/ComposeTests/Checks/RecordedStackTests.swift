@@ -6,7 +6,7 @@ import Findings
 import TestSupport
 import Testing
 
-@Suite struct RecordedStackTests {
+struct RecordedStackTests {
   @Test(arguments: RecordedStack.all.filter { $0.truth.patched != nil })
   func fixesGiveThePatchedSettings(_ stack: RecordedStack) {
     let fixes = CheckList.all.findings(in: stack.project, readFile: stack.read).all

@@ -2,7 +2,7 @@ import Findings
 import Testing
 
 /// The values that the finding about a data path gives to remedies.
-@Suite struct NodeDataPathTests {
+struct NodeDataPathTests {
   private static func inContainer(_ extra: [String]) -> [String]? {
     let text = NodesText(
       nodes: [1: ["PERSISTENCE_DATA_PATH": "/srv/db"]], extra: [1: extra]
@@ -21,7 +21,7 @@ import Testing
 }
 
 /// Who has the wrong credentials for the other nodes.
-@Suite struct NodeCredentialsTests {
+struct NodeCredentialsTests {
   private static func odd(_ passwords: [Int: String]) -> [String] {
     let text = NodesText(
       nodes: passwords.mapValues { ["CLUSTER_BASIC_AUTH_PASSWORD": $0] }
@@ -43,7 +43,7 @@ import Testing
 }
 
 /// Which volume a service can have that shares one.
-@Suite struct SpareVolumeTests {
+struct SpareVolumeTests {
   private static func spare(_ volumes: String) -> [String]? {
     let text = """
       services:

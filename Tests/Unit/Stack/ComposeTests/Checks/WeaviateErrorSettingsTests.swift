@@ -6,7 +6,7 @@ import Findings
 import Testing
 
 /// The changes that errors of Weaviate lead to.
-@Suite struct WeaviateErrorSettingsTests {
+struct WeaviateErrorSettingsTests {
   struct Case: Sendable, CustomStringConvertible {
     var error: String
     var values: [String: [String]] = [:]

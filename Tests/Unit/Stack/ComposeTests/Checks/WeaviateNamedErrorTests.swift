@@ -5,7 +5,7 @@ import Testing
 @testable import WeaviateTriage
 
 /// What the settings add to an error of Weaviate: the quotes, the role, the model's service.
-@Suite struct WeaviateNamedErrorTests {
+struct WeaviateNamedErrorTests {
   private static func finding(_ id: String, _ values: [String: [String]]) -> Finding {
     Finding(id: id, kind: .log, severity: .error, title: "", subject: .service("w"), values: values)
   }

@@ -8,7 +8,7 @@ import Testing
 import YAML
 
 /// Weaviate's files in `Patterns/tables`, and how their rows are read.
-@Suite struct WeaviateTableTests {
+struct WeaviateTableTests {
   private static let tables: [any TableRow.Type] = [
     WeaviateVariables.self, WeaviateModule.self, SettingCheck.self, ErrorSetting.self,
   ]

@@ -1,7 +1,7 @@
 @testable import WeaviateTriage
 import Testing
 
-@Suite struct WeaviateVariablesTests {
+struct WeaviateVariablesTests {
   @Test(
     arguments: [(27, nil), (28, "AUTHORIZATION_ENABLE_RBAC"), (nil, "AUTHORIZATION_ENABLE_RBAC")]
       as [(Int?, String?)])

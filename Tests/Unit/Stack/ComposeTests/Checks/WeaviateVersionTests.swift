@@ -5,7 +5,7 @@ import ComposeChecks
 import StackModel
 import Testing
 
-@Suite struct WeaviateVersionTests {
+struct WeaviateVersionTests {
   @Test(arguments: [
     ("1.32.5", "1.32.5"), ("v1.27.0", "1.27.0"), ("1.25.0-rc.1", "1.25.0"), ("1.32", "1.32"),
     ("1.39.0-amd64", "1.39.0"),

@@ -2,7 +2,7 @@
 import JSON
 import Testing
 
-@Suite struct AccessRestorationTests {
+struct AccessRestorationTests {
   private static func list(_ members: String) -> AccessList {
     AccessList(JSONValue("{\(members)}".utf8) ?? .null)
   }

@@ -73,7 +73,7 @@ private final class FakeHost: RepairHost, NodeTransport {
   var made: [String] { changes.withLock { $0 } }
 }
 
-@Suite struct ClusterRepairTests {
+struct ClusterRepairTests {
   @Test func newAddressesLeaveNoContainerBehind() throws {
     let host = FakeHost()
     try host.repair().readdress(isCertain: true)

@@ -4,7 +4,7 @@ import Synchronization
 import Testing
 
 /// Follows the printed steps from each kind of unknown result.
-@Suite struct DecidingStepTests {
+struct DecidingStepTests {
   enum Obstacle: CaseIterable {
     case multiVector, noCutoff, futureFeature, futureType, hfresh, noAnswer
     case graphQLOff, inactiveTenant

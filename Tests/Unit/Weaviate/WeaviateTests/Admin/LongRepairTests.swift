@@ -3,7 +3,7 @@
 import JSON
 import Testing
 
-@Suite struct LongRepairTests {
+struct LongRepairTests {
   /// Whether a wait sees the end of these counts, which come 1,000 seconds apart, and what it prints.
   private func wait(_ counts: [Int], timeout: Double? = nil) throws -> (
     hasEnded: Bool, text: String

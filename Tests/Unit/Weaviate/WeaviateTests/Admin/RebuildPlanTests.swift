@@ -5,7 +5,7 @@ import Testing
 
 private let gap = IndexReading(collection: "A", result: .failed, expected: 9, missing: 2)
 
-@Suite struct RebuildPlanTests {
+struct RebuildPlanTests {
   private func plan(seenBy: [String], holders: [String: Set<String>], killed: Set<String>)
     -> [[String]]
   {
@@ -57,7 +57,7 @@ private let gap = IndexReading(collection: "A", result: .failed, expected: 9, mi
   }
 }
 
-@Suite struct KnownDamageTests {
+struct KnownDamageTests {
   private static let timedOut = IndexReading(collection: "A", result: .unknown(.tooSlow))
   private static let hidden = IndexReading(collection: "", result: .unknown(.hidden))
   private static let complete = IndexReading(collection: "A", result: .passed, expected: 9)

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// The node of the copy's tests answers as real servers did while collections were copied.
-@Suite struct RecordedCopyTests {
+struct RecordedCopyTests {
   static let transcripts = RecordedBehaviourTests.files.filter { $0.hasPrefix("copy@") }
 
   /// The status, and of the response what a copy goes by.

@@ -7,7 +7,7 @@ import Weaviate
 
 private func json(_ text: String) -> JSONValue { JSONValue(text.utf8) ?? .null }
 
-@Suite struct RepairChecksTests {
+struct RepairChecksTests {
   @Test func equalCountsHideNoOtherIDOrVersion() {
     let pages = [["a": 2, "b": 1, "d": 1], ["a": 1, "c": 1, "d": 1]]
     #expect(ReplicaDifference.all(in: pages).differences.map(\.id) == ["a", "b", "c"])

@@ -10,7 +10,7 @@ private func copy(_ service: String, _ shard: String, bytes: Int = 1) -> ShardCo
   ShardCopy(service: service, folder: "docs", shard: shard, bytes: bytes)
 }
 
-@Suite struct RepairInventoryTests {
+struct RepairInventoryTests {
   @Test func theFilesOfAShardAddUp() {
     let lines = ["3 ./docs/a/lsm/objects/1.db", "4 ./docs/a/lsm/objects/2.wal"]
     #expect(ShardCopy.all(in: lines, of: "n1") == [copy("n1", "a", bytes: 7)])
@@ -51,7 +51,7 @@ private func copy(_ service: String, _ shard: String, bytes: Int = 1) -> ShardCo
   }
 }
 
-@Suite struct ShardGatheringTests {
+struct ShardGatheringTests {
   private func gathering(
     held: [ShardCopy] = [], _ candidates: [ShardCopy], anySlot: Bool = false, tenants: Bool = false
   ) -> ShardGathering {

@@ -3,7 +3,7 @@ import JSON
 import Synchronization
 import Testing
 
-@Suite struct SliceTestTests {
+struct SliceTestTests {
   private static let sequential = "00000000-0000-4000-8000-000000000"
 
   @Test(arguments: ["", sequential])

@@ -42,7 +42,7 @@ private final class Rounds: Sendable {
   }
 }
 
-@Suite struct VersionLedgerTests {
+struct VersionLedgerTests {
   @Test(arguments: [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]])
   func theNewestVersionWinsInAnyOrder(order: [Int]) throws {
     let rounds = try Rounds()

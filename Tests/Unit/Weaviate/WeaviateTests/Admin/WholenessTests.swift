@@ -7,7 +7,7 @@ import Testing
 
 private typealias Replica = SimulatedCluster.Replica
 
-@Suite struct WholenessTests {
+struct WholenessTests {
   @Test(arguments: Sweep.of(1...48, few: 7)) func reportAndVerifyAgree(seed: Int) {
     var state = UInt64(seed)
     func random(_ limit: Int) -> Int {
@@ -176,7 +176,7 @@ private typealias Replica = SimulatedCluster.Replica
   }
 }
 
-@Suite struct IndexTestTests {
+struct IndexTestTests {
   private func readings(_ nodes: SimulatedCluster) -> [IndexReading] {
     IndexTest(NodeReader(base: "http://localhost:1", bearer: "k", transport: nodes, seconds: 600))
       .run()
