@@ -10,20 +10,20 @@ let wholeModule = [
   "-disable-batch-mode",
 ]
 
-// Contributors and CI opt in with LOGTRIAGE_BUILD. Without it, a debug build has no special flag.
-let optedIn: [SwiftSetting] =
+// LOGTRIAGE_BUILD chooses the debug build. The default leaves the compiler's mode as it is.
+let debugSettings: [SwiftSetting] =
   switch Context.environment["LOGTRIAGE_BUILD"] {
-  case "incremental": [.unsafeFlags(lessDebugInformation, .when(configuration: .debug))]
+  case "debugger": []
   case "ci":
     [
       .treatAllWarnings(as: .error),
       .unsafeFlags(lessDebugInformation + wholeModule, .when(configuration: .debug)),
     ]
-  default: []
+  default: [.unsafeFlags(lessDebugInformation, .when(configuration: .debug))]
   }
 
 let checked: [SwiftSetting] =
-  optedIn + [
+  debugSettings + [
     .enableUpcomingFeature("ExistentialAny"),
     .enableUpcomingFeature("MemberImportVisibility"),
     .enableUpcomingFeature("InternalImportsByDefault"),
