@@ -62,7 +62,10 @@ extension RemedyPlanner {
     guard correction.needsBuild, service.build != nil else {
       return [step("Recreate \(name)", .recreate(.named), [name])]
     }
-    return [step("Build and recreate \(name)", .recreate(.built), [name])]
+    // A failed build keeps Compose from starting any service, and its output does not show if they run.
+    let othersMayBeDown = correction.isOfFailedBuild && evidence.model.services.count > 1
+    let remark = othersMayBeDown ? " (at a first start, repeat your up command instead)" : ""
+    return [step("Build and recreate \(name)\(remark)", .recreate(.built), [name])]
   }
 
   /// Starts a project that has no container; a log alone does not show that.

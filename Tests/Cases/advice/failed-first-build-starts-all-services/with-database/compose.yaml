@@ -1,0 +1,5 @@
+services:
+  worker:
+    build: ./worker
+  cache:
+    image: redis:7
