@@ -11,8 +11,9 @@ let wholeModule = [
 ]
 
 // LOGTRIAGE_BUILD chooses the debug build. The default leaves the compiler's mode as it is.
+let debugBuild: String? = Context.environment["LOGTRIAGE_BUILD"]
 let debugSettings: [SwiftSetting] =
-  switch Context.environment["LOGTRIAGE_BUILD"] {
+  switch debugBuild {
   case "debugger": []
   case "ci":
     [
@@ -39,6 +40,17 @@ let unoptimized: Set = [
   "Rendering", "Weaviate", "WeaviateAdmin", "WeaviateTriage", "Fixing", "TriageKit", "TriageCLI",
 ]
 
+// These small modules loop over bytes. Optimising them saves the tests far more time than it takes.
+let alwaysOptimized: Set = ["Basics", "JSON", "Matching"]
+
+func optimization(of module: String) -> [SwiftSetting] {
+  if unoptimized.contains(module) {
+    return [.unsafeFlags(["-Onone"], .when(configuration: .release))]
+  }
+  guard alwaysOptimized.contains(module), debugBuild != "debugger" else { return [] }
+  return [.unsafeFlags(["-O"], .when(configuration: .debug))]
+}
+
 // A release runs where no toolchain is, and starts in half the time: of 8 ms that dynamic linking of
 // Foundation and ICU takes, 3 are left. Only for the program: a library that is compiled this way
 // cannot be linked by a package that uses it.
@@ -54,9 +66,7 @@ func module(
   .target(
     name: name(of: folder), dependencies: dependencies, path: "Sources/\(folder)",
     resources: resources,
-    swiftSettings: production
-      + (unoptimized.contains(name(of: folder))
-        ? [.unsafeFlags(["-Onone"], .when(configuration: .release))] : []))
+    swiftSettings: production + optimization(of: name(of: folder)))
 }
 
 func tests(
