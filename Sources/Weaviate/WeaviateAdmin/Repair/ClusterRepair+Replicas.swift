@@ -169,8 +169,9 @@ extension ClusterRepair {
 
   /// The read-only shards of all nodes, each as `COLLECTION/shards/SHARD`.
   private func readOnlyShards() throws -> [String] {
-    let shards = try members(asking: readyNode()).flatMap { $0.shards ?? [] }.filter {
-      $0.indexingStatus == "READONLY" && TenantList.isPlain($0.collection + $0.name)
+    let all = try members(asking: readyNode()).flatMap { member in member.shards ?? [] }
+    let shards = all.filter { shard in
+      shard.indexingStatus == "READONLY" && TenantList.isPlain(shard.collection + shard.name)
     }
     return Set(shards.map { "\($0.collection)/shards/\($0.name)" }).sorted()
   }

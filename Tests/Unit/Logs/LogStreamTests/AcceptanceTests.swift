@@ -85,9 +85,12 @@ struct AcceptanceTests {
       return bytes + [UInt8(value)]
     }
     var body: [UInt8] = [0x0A, 6] + Array("stdout".utf8)
-    body += [0x10] + varint(UInt64(time)) + [0x1A] + varint(UInt64(line.count)) + line
-    if isPartial { body += [0x20, 1, 0x2A] + (isLast ? [4, 8, 1, 0x18, 3] : [2, 0x18, 1]) }
-    let size = (0..<4).map { UInt8(body.count >> (24 - 8 * $0) & 0xFF) }
+    body += [0x10] + varint(UInt64(time))
+    body += [0x1A] + varint(UInt64(line.count))
+    body += line
+    let position: [UInt8] = isLast ? [4, 8, 1, 0x18, 3] : [2, 0x18, 1]
+    if isPartial { body += [0x20, 1, 0x2A] + position }
+    let size: [UInt8] = withUnsafeBytes(of: UInt32(body.count).bigEndian, Array.init)
     return size + body + size
   }
 

@@ -110,9 +110,10 @@ struct JournalctlTests {
     let bytes = try printed(options)
     let (found, statistics) = records(bytes)
     expect(found, of: Self.entries.dropLast())
-    #expect(
-      found.sorted { $0.line < $1.line }.map(\.time)
-        == (0..<7).map { 1_795_378_936_978_702_000 + Int64($0) * 1_000_000 })
+    let start: Int64 = 1_795_378_936_978_702_000
+    let expected: [Int64?] = (0..<7).map { (step: Int64) -> Int64 in start + step * 1_000_000 }
+    let times: [Int64?] = found.sorted { $0.line < $1.line }.map(\.time)
+    #expect(times == expected)
     #expect(statistics.damageCount == 0)
     #expect(statistics.bytes == bytes.count)
   }

@@ -49,9 +49,9 @@ struct CommandSyntaxTests {
   @Test(arguments: titles)
   func examplesAreUnderstood(title: String) throws {
     for example in try Self.syntax(title).examples where !example.contains("'") {
-      let line = try #require(
-        example.split(separator: "|").map { $0.split(separator: " ").map(String.init) }
-          .first { $0.first == "logtriage" })
+      let stages: [Substring] = example.split(separator: "|")
+      let lines: [[String]] = stages.map { stage in stage.split(separator: " ").map(String.init) }
+      let line: [String] = try #require(lines.first { words in words.first == "logtriage" })
       let call = Array(line.dropFirst().prefix { $0 != ">" && $0 != "<" })
       let found = try #require(CommandRegistry.find(call))
       #expect(found.command.syntax.title == title)

@@ -77,7 +77,8 @@ struct LogReadingTests {
     var reading = LogReading(index: ScannedSamples.index, threads: threads)
     reading.minPieceBytes = 1 << 20
     let parts = reading.parts(of: LogSet.all(of: EvidenceIntake(paths: [folder.path()]).files).sets)
-    #expect(parts.flatMap(\.files).reduce(0) { $0 + $1.statistics.records } == 2 * 700)
+    let records: Int = parts.flatMap(\.files).map(\.statistics.records).reduce(0, +)
+    #expect(records == 2 * 700)
   }
 
   @Test func aTraceOverAnEdgeIsOneRecord() throws {

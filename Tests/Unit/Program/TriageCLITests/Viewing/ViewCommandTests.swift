@@ -111,7 +111,8 @@ struct ViewCommandTests {
     let spool = Spool(in: folder.path)
     let blocks = (0..<20).map { spool.keep([UInt8](repeating: UInt8($0), count: 1 << 20)) }
     guard case .written = blocks[19] else { return #expect(Bool(false), "all is held in memory") }
-    #expect(blocks.map { spool.bytes(of: $0).last } == (0..<20).map { UInt8($0) })
+    let lastBytes: [UInt8] = blocks.compactMap { block in spool.bytes(of: block).last }
+    #expect(lastBytes == Array(0..<20))
   }
 
   @Test func theLiveBatchIsSortedAndEachContainerKeepsItsOrder() {

@@ -81,7 +81,10 @@ extension ReplayServer.Request {
 extension CopyReport {
   /// Whether a failure, a gap or a sample has a text.
   func names(_ message: String) -> Bool {
-    let own = collections.flatMap { $0.gaps + $0.remarks + $0.tally.samples + [$0.failure ?? ""] }
+    let own: [String] = collections.flatMap { collection -> [String] in
+      let failure: [String] = [collection.failure ?? ""]
+      return collection.gaps + collection.remarks + collection.tally.samples + failure
+    }
     return (gaps + own).contains { $0.contains(message) }
   }
 }
