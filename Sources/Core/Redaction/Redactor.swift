@@ -144,10 +144,11 @@ package struct Redactor: Sendable {
     let found = spans(in: bytes, of: text)
     var matches = correctingSourceLines(matches(in: bytes, found), in: bytes)
     for part in parts.map({ part in Array(part.utf8) }) where !part.isEmpty {
-      // A short value may also be a part of the name before it.
-      guard !matches.contains(where: { match in bytes[match.range] == part[...] }),
-        let range = bytes.ranges(of: part).last
-      else { continue }
+      // A short value may also be a part of a name in the same line.
+      let isHidden = matches.contains { match in
+        bytes[match.range].trimming(while: \.isBlank) == part[...]
+      }
+      guard !isHidden, let range = bytes.ranges(of: part).last else { continue }
       matches = Self.merged(matches + [(range, bytes[range], .secret)])
     }
     return matches.isEmpty ? text : String(decoding: replacing(matches, in: bytes), as: UTF8.self)

@@ -10,7 +10,9 @@ extension SecretScanner {
       return cutPassword(start, end)
     }
     let slash = bytes[start..<at].firstIndex { $0.isOne(of: "/?") }
-    guard let mark = bytes[start..<at].firstIndex(of: UInt8(ascii: ":")) else {
+    let userEnd = endOfVariable(in: start..<at)
+    guard let mark = bytes[userEnd..<at].firstIndex(of: UInt8(ascii: ":")) else {
+      guard userEnd == start else { return nil }
       // A token in place of the user: `nats://o2FEqerfN49LJsTBcQ4D@nats:4222`.
       guard slash == nil, at - start >= 16, SecretValues.looksRandom(bytes[start..<at]) else {
         return nil
@@ -27,6 +29,18 @@ extension SecretScanner {
     // `host:8080/path/@scope` is a port and a path, not a password.
     if let slash, bytes[(mark + 1)..<max(mark + 1, slash)].allSatisfy(\.isDigit) { return nil }
     return span((mark + 1)..<at, .password)
+  }
+
+  /// The end of a leading `${USER:-app}`, whose colon separates no password; else the range's start.
+  private func endOfVariable(in range: Range<Int>) -> Int {
+    guard bytes.has("${", at: range.lowerBound),
+      let brace = bytes[range].firstIndex(of: UInt8(ascii: "}"))
+    else { return range.lowerBound }
+    // The default may be a whole login: `${LOGIN:-app:secret}`.
+    let colons = (range.lowerBound..<brace).filter { index in bytes.has(":", at: index) }
+    guard let last = colons.last else { return brace + 1 }
+    let isOperator = colons.count == 1 && bytes.at(last + 1).isOne(of: "-?+")
+    return isOperator ? brace + 1 : colons[min(1, colons.count - 1)]
   }
 
   /// The password of a URL that was cut before its `@`: what follows the colon is no port.

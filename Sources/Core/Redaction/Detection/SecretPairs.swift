@@ -59,7 +59,8 @@ extension SecretScanner {
 
   /// The ends of the names of calls that take a server, a user and a password, in this order.
   private static let takingPasswordThird: [String] = [
-    "connect", "getconnection", "pdo", "mysqli", "sequelize", "ftp",
+    "connect", "getconnection", "pdo", "mysqli", "sequelize", "ftp", "create_user",
+    "create_superuser",
   ]
 
   /// Well-known accounts: `connected with ("admin", "…")`.

@@ -13,7 +13,7 @@ struct SecretUse {
     guard value.contains(where: { byte in byte.isAlphanumeric || byte >= 0x80 }),
       !SecretValues.isTrivial(value), !SecretValues.isPath(value),
       !SecretValues.isAddress(value, needsScheme: true),
-      !Self.isTechnicalTerm(value), !Self.isValidationText(value)
+      !Self.isTechnicalTerm(value), !Self.isScheme(value), !Self.isValidationText(value)
     else { return false }
     if isCertain { return true }
     return SecretValues.looksRandom(value) && value.contains(where: \.isDigit)
@@ -25,6 +25,12 @@ struct SecretUse {
     let words = value.split { byte in !byte.isLetter }
     return !words.isEmpty && value.count(where: \.isDigit) <= 4
       && words.allSatisfy { word in technicalTerms.contains(word.lowercased) }
+  }
+
+  /// Whether a literal is the word before a token in a header: `"Key " + apiKey`.
+  private static func isScheme(_ value: ArraySlice<UInt8>) -> Bool {
+    value.last == UInt8(ascii: " ") && value.first?.isUpper == true
+      && value.dropLast().allSatisfy { byte in byte.isLetter || byte == UInt8(ascii: "-") }
   }
 
   /// Whether a literal is a rule or message for a form field: `required|min:8`.

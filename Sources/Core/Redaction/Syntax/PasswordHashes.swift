@@ -6,8 +6,9 @@ enum PasswordHashes {
   private static let prefixes: [UInt8: [[UInt8]]] = Dictionary(
     grouping: [
       "$1$", "$2$", "$2a$", "$2b$", "$2x$", "$2y$", "$5$", "$6$", "$7$", "$y$", "$gy$", "$apr1$",
-      "$argon2", "$scrypt$", "$sha1$", "$pbkdf2", "$P$", "{SSHA", "{SHA", "{MD5}", "{CRYPT}",
-      "SCRAM-SHA-256$", "pbkdf2_sha", "pbkdf2:sha", "pbkdf2-",
+      "$argon2", "$scrypt$", "$sha1$", "$pbkdf2", "$P$", "{SSHA", "{SHA}", "{SHA1", "{SHA2",
+      "{SHA3", "{SHA5", "{SHA-", "{MD5}", "{CRYPT}", "SCRAM-SHA-256$", "pbkdf2_sha", "pbkdf2:sha",
+      "pbkdf2-",
     ].map { (prefix: String) in Array(prefix.utf8) }
   ) { $0[0] }
 

@@ -38,6 +38,24 @@ struct SecretExtentTests {
     #expect(Self.redacted(text) == text)
   }
 
+  @Test(arguments: [
+    "SHARED_SECRET: ${SHARED_SECRET:-#}", "postgres://${DB_USER:-shop}:${DB_PASSWORD:-#}@db/shop",
+    "postgres://${DB_USER:-shop}:#@db/shop", "create_superuser('ann', '', '#')",
+  ])
+  func theSyntaxAroundAPasswordStays(form: String) {
+    let shown = Self.redacted(form.replacing("#", with: "marblecobalt"))
+    #expect(shown.replacing(/<[a-z]+-1>/, with: "#") == form)
+  }
+
+  @Test func theDefaultOfAVariableMayBeAWholeLogin() {
+    #expect(!Self.redacted("postgres://${LOGIN:-app:marblecobalt}@db/shop").contains("marble"))
+  }
+
+  @Test func aURLOfVariablesHasNoPassword() {
+    let url = "postgres://${DB_USER:-shop}:${DB_PASSWORD}@db/shop"
+    #expect(Self.redacted(url) == url)
+  }
+
   @Test func wordsBetweenAProgramAndItsPasswordAreScanned() {
     #expect(
       Self.redacted("mongosh mongodb://a:Walnut49c@db/x -p Meadow77x")
