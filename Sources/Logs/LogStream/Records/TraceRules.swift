@@ -70,6 +70,8 @@ package enum TraceRules {
     case .pythonJoined:
       return isTraceback(line) ? .continues(.python) : .starts
     case .exception:
+      // Python prints no traceback for an exception without frames, such as one in `close()`.
+      if isPythonJoiner(line) { return .continues(.pythonJoined) }
       if isCause(line) { return .continues(.exception) }
       if isClosing(line), record.lineCount > 1 { return .continues(.frames) }
       if opening(line) != .none { return .starts }
@@ -190,9 +192,11 @@ package enum TraceRules {
     }
   }
 
-  /// Whether a record is an error that an exception may follow.
+  /// Whether a record is an error that an exception may follow; an access line is none.
   private static func isError(_ record: TraceContext) -> Bool {
-    record.hasHeader && (record.level.map { $0 >= .warning } ?? true)
+    guard record.hasHeader else { return false }
+    if let level = record.level { return level >= .warning }
+    return !record.firstLine.contains(" HTTP/1.") && !record.firstLine.contains(" HTTP/2")
   }
 
   /// The trace that a record's first line or message opens: `fatal error: concurrent map writes`.

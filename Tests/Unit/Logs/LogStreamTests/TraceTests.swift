@@ -56,6 +56,18 @@ struct TraceCase: Sendable, CustomTestStringConvertible {
         SystemExit
         """),
     TraceCase(
+      name: "Python, chained to an exception without frames",
+      trace: """
+        OSError: [Errno 28] No space left on device
+
+        During handling of the above exception, another exception occurred:
+
+        Traceback (most recent call last):
+          File "a.py", line 3, in f
+            with open(path, "w") as file:
+        OSError: [Errno 28] No space left on device
+        """),
+    TraceCase(
       name: "Python exception group",
       trace: """
           + Exception Group Traceback (most recent call last):
