@@ -71,7 +71,7 @@ package struct RecentChange: Equatable, Sendable, Codable {
 
   /// `nginx.conf:12, saved 8 s before the failure; worked until 14:02 UTC`.
   package var sentence: String {
-    let what = "\(place), \(verb)"
+    let what = kind == .file ? "\(place), \(verb)" : "\(place) was \(verb)"
     guard let secondsBefore else {
       let result =
         newStatus.map { "now answers some requests with \($0), as this change asks" }

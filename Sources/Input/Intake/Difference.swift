@@ -28,7 +28,7 @@ package struct Difference: Codable, Equatable, Sendable {
   /// Why a change is shown, and never taken back by `fix --apply`.
   package enum RevertObstacle: String, Codable, Sendable {
     case source, imageWithData, sameTag, imageGone, dataWritten, adoptedPassword, wholeFile
-    case writtenByProgram, clusterNode, secret, job, otherData
+    case writtenByProgram, clusterNode, secret, job, otherData, protection
   }
 
   /// The form of a change that may be a typing error; an error that names it makes it one.
@@ -144,7 +144,7 @@ package struct Difference: Codable, Equatable, Sendable {
 extension Difference.RevertObstacle {
   package var reason: String {
     switch self {
-    case .source: "It is source code, which is yours to correct."
+    case .source: "logtriage does not revert source code. Correct or revert it yourself."
     case .imageWithData:
       "The newer image may have migrated the data. Go back only with a backup from before it."
     case .sameTag: "The tag now means another image; docker tag gives it to the old one again."
@@ -157,6 +157,8 @@ extension Difference.RevertObstacle {
       "The change points to other data. A revert would leave behind what was written there since."
     case .wholeFile: "The whole file is new, gone or rewritten."
     case .writtenByProgram: "The program may have written this file itself."
+    case .protection:
+      "The change turns on a login, TLS or an access rule, so logtriage does not revert it."
     case .clusterNode: "The node may have stored this setting with its data."
     }
   }

@@ -149,12 +149,21 @@ struct ChangeFacts {
       && changed.isDisjoint(with: parts(failure.error))
   }
 
-  /// Whether it was made in a server that works with it, while the error has a reason of its own.
+  /// Whether it was made in a server, while the error has a reason of its own.
   var isOfUninvolvedServer: Bool {
+    distance == .server && !isNamed && !hidesData && failure.statesOwnReason
+      && !errorWords.contains(shown.service) && !mayBeRefusedByServer
+  }
+
+  /// Whether the error is a refusal that its service could have sent; over HTTP, one has a status.
+  private var mayBeRefusedByServer: Bool {
     let known = failure.decisive?.failureClass
-    let mayComeFromServer =
-      known?.isAboutClient == true || known == .limitReached || errorWords.contains(shown.service)
-    return distance == .server && isCoincidence && failure.statesOwnReason && !mayComeFromServer
+    guard known?.isAboutClient == true || known == .limitReached else { return false }
+    guard failure.webServers.contains(shown.service) else { return true }
+    // `errorWords` also has the status with which the failing service itself has responded.
+    return Difference.words(in: failure.decisive?.evidence.text ?? "").contains { word in
+      (400..<600).contains(Int(word) ?? 0) || word == "unauthorized" || word == "forbidden"
+    }
   }
 
   /// Whether the work that now fails, at the root or else at its clients, has succeeded with it.
@@ -236,8 +245,10 @@ struct ChangeFacts {
 
   private var hasLasted: Bool {
     let isProven = change.isProven && !failure.isDeviation
-    return !isNamed && (hasSucceeded || isProven)
-      || shown.hasWorkedSince && delay > ChangePolicy.maxDelay
+    // An earlier edit of a client does not explain an error that has a reason of its own.
+    let isOfUninvolvedClient = isOfClient && isCoincidence && failure.statesOwnReason
+    let limit = isOfUninvolvedClient ? ChangePolicy.maxHintDelay : ChangePolicy.maxDelay
+    return !isNamed && (hasSucceeded || isProven) || shown.hasWorkedSince && delay > limit
   }
 
   /// The seconds from when the service got the change until it failed.

@@ -49,7 +49,7 @@ enum ChangeTable {
       Row(name: "adds-a-service", relation: .hint) { $0.isCause && $0.addsService },
       // A price was edited in a service that works, and its client raises an unrelated exception.
       Row(name: "uninvolved-server", relation: .hint) { facts in
-        facts.isCause && facts.isOfUninvolvedServer
+        facts.isCause && facts.isCoincidence && facts.isOfUninvolvedServer
       },
       // A line of haproxy.cfg was deleted, and every request gets 503.
       Row(name: "precedes-failure", relation: .linked(.followsChange)) { $0.isCause },
@@ -76,6 +76,7 @@ enum ChangeTable {
     if case .linked(let link) = relation { suspect.link = link }
     suspect.hadWorked = facts.wasFormerGood
     suspect.isCoincidence = facts.isCoincidence
+    suspect.isOfUninvolvedServer = facts.isOfUninvolvedServer
     if !facts.isOfGit {
       suspect.change.shown.isFormerInDoubt = !facts.wasFormerGood
       suspect.change.shown.isCleared = facts.hasSucceeded && facts.change.succeeded != nil

@@ -32,6 +32,8 @@ struct FailureContext {
   var affected: Set<String> = []
   var directClients: Set<String> = []
   var clients: Set<String> = []
+  /// The servers that it calls only over HTTP.
+  var webServers: Set<String> = []
   /// The services of the stack that have no good state.
   var newServices: Set<String> = []
   /// The errors in its log that are not about a peer, each with the time of its last occurrence.
@@ -62,6 +64,7 @@ extension FailureContext {
     isDeviation = departure != nil
     isServing = container.phase == .running && container.restarts == 0
     self.servers = servers(root)
+    webServers = Self.webServers(of: root, in: stack.model)
     affected = Set(incident?.affected ?? [])
     let changes = stack.difference.changes
     let names = Set(changes.flatMap { [$0.shown.service] + ($0.succeeded ?? [:]).keys })
@@ -89,5 +92,15 @@ extension FailureContext {
     errors = stack.errors[root] ?? []
     refusedSince =
       stack.findings.all.first { $0.service == root && $0.values["one-route"] != nil }?.first
+  }
+
+  private static func webServers(of client: String, in model: Stack) -> Set<String> {
+    let connections = model.services.filter { service in service.name == client }
+      .flatMap(model.connections)
+    let byServer = Dictionary(grouping: connections) { link in model.server(of: link)?.name }
+    let web = byServer.filter { _, links in
+      links.allSatisfy { link in ["http", "https"].contains(link.endpoint.scheme) }
+    }
+    return Set(web.keys.compactMap(\.self))
   }
 }

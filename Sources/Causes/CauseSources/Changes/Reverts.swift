@@ -31,6 +31,10 @@ struct Reverts {
     {
       return .adoptedPassword
     }
+    // A protection that keeps its own service from running protects nothing.
+    if change.addsProtection, !suspect.isMistake, services.allSatisfy(isRunning) {
+      return .protection
+    }
     // A misspelt name that the program refuses has led to no data.
     let isSlip = change.undo.map { Spelling.isTypingError($0.present, for: $0.former) } == true
     let isRefused =
@@ -39,13 +43,18 @@ struct Reverts {
     return own ?? (stack.clusterNodes.isDisjoint(with: services) ? nil : .clusterNode)
   }
 
+  private func isRunning(_ service: String) -> Bool {
+    !stack.incidents.contains { incident in incident.root == service && incident.kind == .down }
+  }
+
   /// The trials, the smallest first: the named line of a block, single changes, pairs, then all.
   func trials(of suspects: [Suspect]) -> [Reversal] {
-    var free = suspects.filter { hold(of: $0) == nil && reversal(of: [$0]) != nil }
+    var free = suspects.filter(canBeReverted)
     // That the likeliest change cannot be reverted is no reason to revert a working service.
-    if let first = suspects.first, hold(of: first) != nil {
+    if let first = suspects.first, !canBeReverted(first) {
       free.removeAll { suspect in
-        suspect.isCoincidence && suspect.change.shown.service != first.change.shown.service
+        (suspect.isCoincidence || suspect.isOfUninvolvedServer)
+          && suspect.change.shown.service != first.change.shown.service
       }
     }
     // Additions in several places are one piece of setting up, and the error points to none of them.
@@ -59,6 +68,11 @@ struct Reverts {
     let lines: [[Suspect]] = free.prefix(1).compactMap(narrowed).map { [$0] }
     let whole: [[Suspect]] = sets.distinct().map { set in set.map { free[$0] } }
     return (lines + whole).filter { !$0.isEmpty }.compactMap(reversal)
+  }
+
+  /// A bundle lacks the former text of a line with a secret.
+  private func canBeReverted(_ suspect: Suspect) -> Bool {
+    hold(of: suspect) == nil && reversal(of: [suspect]) != nil
   }
 
   /// The one line to correct or remove in added lines, by the place that the error names.

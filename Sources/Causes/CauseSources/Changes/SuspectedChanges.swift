@@ -19,6 +19,8 @@ package struct SuspectedChanges: CauseSource {
     var hadWorked: Bool = false
     /// Whether its service has worked with it, and the error has none of its words.
     package var isCoincidence: Bool = false
+    /// Whether it is the change of a server, and the client's error does not point to that server.
+    var isOfUninvolvedServer: Bool = false
   }
 
   let stack: ObservedStack
@@ -55,16 +57,25 @@ package struct SuspectedChanges: CauseSource {
       let (held, trials) = (reverts.hold(of: first), reverts.trials(of: linked))
       // A confirmed cause outranks the change, unless both point to the same service.
       candidate.peer = first.isCoincidence ? nil : first.change.shown.service
-      if trials.isEmpty || held != nil && first.link == .named || held == .adoptedPassword {
-        let back = stack.advice.adapt(nil, orPin: nil, former: "the former one", mayHaveData: true)
-        candidate.advise(
-          first.shown.isOfImage ? back : stack.advice.check(changeOf: first.change.shown.place))
+      let needsOtherClients = held == .adoptedPassword || held == .protection
+      if trials.isEmpty || held != nil && first.link == .named || needsOtherClients {
+        candidate.advise(advice(on: first.change.shown, heldBy: held))
         candidate.cause.facts = [held?.reason].compactMap { $0 }
       } else {
         candidate.repair = .reversed(trials, forward: nil)
       }
       return candidate
     }
+  }
+
+  /// What to do about a change that is not reverted.
+  private func advice(on change: RecentChange, heldBy hold: Difference.RevertObstacle?) -> Remedy {
+    if change.isOfImage {
+      return stack.advice.adapt(nil, orPin: nil, former: "the former one", mayHaveData: true)
+    }
+    return hold == .protection
+      ? stack.advice.adaptClients(of: change.service, to: change.place)
+      : stack.advice.check(changeOf: change.place)
   }
 
   private func departure(of service: String) -> Difference.Deviation? {

@@ -16,12 +16,14 @@ struct MissingDependencies: CauseSource {
     incidents.compactMap { incident in ofOwnModule(in: incident.root) ?? ofPackage(in: incident) }
   }
 
-  /// The manifests that the build installs, or else all of the service.
+  /// The manifests that the build installs, or else all of the service; `requirements.txt` comes
+  /// before a variant such as `requirements-dev.txt`.
   private func manifests(of service: String, for ecosystem: String) -> [Manifest] {
     let all = (stack.workspace?.services[service]?.manifests ?? []).filter { manifest in
       manifest.ecosystem?.name == ecosystem
     }
-    return all.contains(where: \.isBuilt) ? all.filter(\.isBuilt) : all
+    let used = all.contains(where: \.isBuilt) ? all.filter(\.isBuilt) : all
+    return used.sorted { one, other in one.path.count < other.path.count }
   }
 
   private func ownModule(_ name: String, of service: String) -> OwnModule {
@@ -63,12 +65,16 @@ struct MissingDependencies: CauseSource {
     candidate.quote(line.evidence)
     candidate.advise(advice.remedy)
     candidate.hasGeneralAdvice = manifest == nil && failed.member != nil
-    if case .notListed(let path) = fault, mount == nil,
+    if case .notListed(let path, isInstalled: true) = fault, mount == nil,
       let edit = adding(failed, to: path, at: line)
     {
       candidate.repair = .corrected(edit, service: line.service)
     }
     return candidate
+  }
+
+  private func installsAtStart(_ service: String) -> Bool {
+    stack.project?[service: service]?.commandWords.joined().contains("install") == true
   }
 
   /// The line for a plain list of packages, if the project's own code has the import.
@@ -119,20 +125,20 @@ struct MissingDependencies: CauseSource {
     }
     let entry = manifest.flatMap(failed.entry)
     guard let manifest, entry != nil || failed.isWanted,
-      let service = stack.project?[service: line.service]
+      stack.project?[service: line.service] != nil
     else {
       if let own = known?.modules?.lazy.compactMap(failed.folder).first {
         return .ownModule(folder: own, searchPath: ecosystem[.searchPath].joined())
       }
-      return ownModule(failed.module ?? "", of: line.service).isPossible
-        ? nil : manifest.map { .notListed(in: $0.path) }
+      guard let manifest, !ownModule(failed.module ?? "", of: line.service).isPossible else {
+        return nil
+      }
+      let isInstalled = manifest.isBuilt || mount != nil || installsAtStart(line.service)
+      return .notListed(in: manifest.path, isInstalled: isInstalled)
     }
     let place = manifest.path + (entry.map { ":\($0.line)" } ?? "")
 
-    // A start command may install the packages itself.
-    guard !ecosystem[.installers].isEmpty, !service.commandWords.joined().contains("install") else {
-      return nil
-    }
+    guard !ecosystem[.installers].isEmpty, !installsAtStart(line.service) else { return nil }
     guard manifest.isBuilt || mount?.source != nil else {
       return .notInstalled(manifest: manifest.path)
     }

@@ -44,8 +44,9 @@ struct Deviations {
     let lines = kinds(since: settled).first { same in
       // Where some clients were always refused, a few refusals say nothing.
       let needed = good.behaviour.hasRefused(same[0].kind) ? 2 * HealthPolicy.minRepeats : 2
-      return good.behaviour.hasServed(same[0].kind) && !same.contains(where: \.isSuccess)
-        && same.count(where: isNewRefusal) >= needed
+      let routes = Set(same.compactMap(\.route))
+      return good.behaviour.hasServed(same[0].kind) && same.count(where: isNewRefusal) >= needed
+        && routes.allSatisfy { route in history.hasOnlyFailed(route: route, since: settled) }
     }
     return departure(
       "answers \(lines?.last?.status ?? 0) to a request that it served before", lines)

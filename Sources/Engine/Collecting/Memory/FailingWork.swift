@@ -48,6 +48,11 @@ struct FailingWork {
     return end.seconds(since: lastWork.time) > 3 * (pause ?? 0) ? true : nil
   }
 
+  /// Whether the lines begin early enough to show the first attempts after a time.
+  func reachesBack(to start: Timestamp) -> Bool {
+    log.first?.time.seconds(since: start) ?? 0 <= HealthPolicy.repairDelay
+  }
+
   private static func hasLasted(_ stretch: ArraySlice<TailLine>) -> Bool {
     guard let first = stretch.first, let last = stretch.last else { return false }
     return stretch.count >= minStretch.lines

@@ -184,7 +184,10 @@ struct StackMemory: Sendable {
       let owner = services.first { $0.name == change.shown.service }
       guard let start = owner?.firstStart(with: change) else { continue }
       known[start] = known[start] ?? work.compactMapValues { $0.hasSucceeded(since: start) }
-      difference.changes[index].succeeded = known[start]
+      // A report has seen a proven change at work, and tracebacks may have displaced those lines.
+      difference.changes[index].succeeded = known[start]?.filter { name, hasSucceeded in
+        hasSucceeded || !change.isProven || work[name]?.reachesBack(to: start) == true
+      }
     }
   }
 

@@ -133,7 +133,7 @@ package struct SavedLogProject {
       ContainerServices.service(of: prefix, in: project) == nil
     }
     return unknown.isEmpty
-      ? "no name, frame or message ties the log to one of its services"
+      ? "nothing in the log refers to its services or its code"
       : "it has no service \(unknown.map(ContainerName.service).distinct().listed(max: 2))"
   }
 

@@ -45,6 +45,42 @@ struct ChangeTableTests {
     #expect((ChangeTable.suspect(facts) == nil) == isKept)
   }
 
+  @Test(arguments: [
+    ("(1142, INSERT command denied)", ["prices"], false), ("401 for /quote", ["prices"], true),
+    ("(1142, INSERT command denied)", [], true),
+  ])
+  func aWebServerIsBlamedOnlyForARefusalOverHTTP(error: String, web: [String], isBlamed: Bool) {
+    let facts = Self.facts { change, failure in
+      change.shown.service = "prices"
+      change.shown.hasWorkedSince = true
+      change.succeeded = ["api": false]
+      failure.servers = ["prices"]
+      failure.webServers = Set(web)
+      failure.statesOwnReason = true
+      failure.error = error + " POST /orders 500"
+      failure.decisive = DecisiveLine(
+        service: "api", evidence: Evidence(source: "api.log", text: error),
+        failureClass: .wrongCredentials)
+    }
+    #expect((ChangeTable.suspect(facts)?.link != nil) == isBlamed)
+  }
+
+  @Test(arguments: [(400, true, false), (100, true, true), (400, false, true)])
+  func anEarlierEditOfAClientExplainsNoErrorWithItsOwnReason(
+    onset: Int64, hasReason: Bool, isBlamed: Bool
+  ) {
+    let facts = Self.facts { change, failure in
+      change.shown.service = "proxy"
+      change.shown.hasWorkedSince = true
+      change.succeeded = [:]
+      failure.clients = ["proxy"]
+      failure.isDeviation = true
+      failure.statesOwnReason = hasReason
+      failure.onset = Self.time(onset)
+    }
+    #expect((ChangeTable.suspect(facts)?.link != nil) == isBlamed)
+  }
+
   private static var cases: [String: ChangeFacts] {
     [
       "own-repair": facts { change, _ in change.isOwn = true },

@@ -315,6 +315,35 @@ struct GoodStateTests {
     #expect(!report.contains("Revert"), "\(report)")
   }
 
+  @Test(arguments: [
+    ("TypeError: the URL is invalid\n    at main (/app/api.js:3:9)", false), ("giving up", true),
+  ])
+  func aServerIsNotRevertedInPlaceOfAClientWithItsOwnError(log: String, isReverted: Bool) throws {
+    let project = try Self.clientAndServer()
+    try project.save("db.conf", Self.settings + "cache = on\n", at: 197)
+    try project.save("api.conf", Self.settings.replacing("Kx93", with: "Zq41"), at: 197)
+    try project.add("db")
+    try project.add("api", exit: 1, log: log)
+    let report = project.report()
+    #expect(report.contains("Revert the change of db.conf") == isReverted, "\(report)")
+  }
+
+  @Test(arguments: [("auth = on\n", false), ("cache = on\n", true)])
+  func aRunningServerKeepsItsNewLogin(added: String, isReverted: Bool) throws {
+    let project = try Self.clientAndServer()
+    try project.save("db.conf", Self.settings + added, at: 197)
+    try project.add("db")
+    try project.add("api", exit: 1, log: "giving up")
+    let report = project.report()
+    #expect(report.contains("Revert the change of db.conf") == isReverted, "\(report)")
+    #expect(report.contains("turns on a login") != isReverted, "\(report)")
+  }
+
+  @Test func aLoginThatStopsItsOwnServiceIsReverted() throws {
+    try deploy("colour = red", "colour = red\nauth = on")
+    #expect(project.report().contains("Revert the change of shop.conf"))
+  }
+
   @Test(arguments: [("api", false), ("db", true)])
   func aServerThatEndedShowsNoEditOfItsClient(edited: String, isShown: Bool) throws {
     let project = try Self.clientAndServer()

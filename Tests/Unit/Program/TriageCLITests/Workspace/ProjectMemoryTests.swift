@@ -86,6 +86,15 @@ struct ProjectMemoryTests {
     #expect(hasSucceeded(log(line, at: 100..<110), hasCrashed: true) == clears)
   }
 
+  @Test(arguments: [(105, true), (400, false)])
+  func onlyLinesFromTheTimeOfAChangeShowThatItNeverWorked(first: Int, reachesBack: Bool) {
+    let lines = requests("/a", 500, at: first..<first + 10)
+    let work = FailingWork(
+      log: lines, history: history(of: lines), good: UsualActivity([], now: time(20)),
+      hasCrashed: false, banner: nil, now: time(first + 10))
+    #expect(work.reachesBack(to: time(100)) == reachesBack)
+  }
+
   @Test func theSuccessesOfARouteThatFailsInPartClearNoChange() {
     let lines = (100..<150).flatMap { second in
       requests("/a", second % 6 == 5 ? 500 : 200, at: second..<second + 1)
