@@ -202,3 +202,10 @@ package struct Effect: Equatable, Sendable {
     self.table = table
   }
 }
+
+extension FoundCause {
+  /// Whether a line shows the cause by itself: it has the same class, or the cause only restates it.
+  package func isShown(by line: DecisiveLine) -> Bool {
+    isLastResort || line.failureClass != nil && line.failureClass == failureClass
+  }
+}

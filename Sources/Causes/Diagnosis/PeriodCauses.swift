@@ -72,8 +72,10 @@ struct PeriodCauses {
   private func withCause(_ incident: Incident) -> Incident {
     let matched = MatchedCauses(IncidentScope(past: incident, base), library, among: supported)
     let candidates = CauseFileSource(matched: matched).candidates.filter { candidate in
-      candidate.cause.isAccepted
-        && matched.evidence(of: candidate.cause).contains(where: \.isSymptom)
+      let evidence = matched.evidence(of: candidate.cause)
+      // A fault that an API still reports has not ended with this incident.
+      let isPresent = evidence.contains { fact in fact.kind == .api && fact.severity == .error }
+      return candidate.cause.isAccepted && evidence.contains(where: \.isSymptom) && !isPresent
     }
     var result = incident
     result.cause = summary(of: incident, CauseChoice(among: candidates).chosen.first?.cause)

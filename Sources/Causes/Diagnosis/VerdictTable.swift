@@ -115,7 +115,7 @@ struct VerdictTable {
       if let retry {
         retry
       } else if facts.isEmpty, let first = diagnosis.causes.first {
-        "Not confirmed: \(first.title)."
+        "No failure is confirmed, but check this: \(first.title)."
       } else if base.inputs == ["compose"] {
         "The compose file has errors."
       } else {

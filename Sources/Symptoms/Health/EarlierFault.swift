@@ -70,6 +70,14 @@ extension StackHealth {
       return fault
     }
 
+    /// Whether another incident began with it, and was last seen before it ended.
+    func isSeenInPart(as other: Incident) -> Bool {
+      guard other.root == incident.root, other.kind == incident.kind, other.sighting != nil,
+        let delay = other.since.flatMap({ since in incident.since?.seconds(since: since) })
+      else { return false }
+      return abs(delay) <= HealthPolicy.sameEvent
+    }
+
     /// Whether the period of an incident or an interruption tells it already.
     func isTold(by other: Incident) -> Bool {
       guard let outage = other.outage else {

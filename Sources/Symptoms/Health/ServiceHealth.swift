@@ -1,3 +1,4 @@
+package import Basics
 package import Findings
 
 /// The health of one service.
@@ -17,15 +18,15 @@ package struct ServiceHealth: Equatable, Sendable {
   /// Whether its leading symptom is a failure to reach another service.
   package let blamesPeer: Bool
   /// Its last crashes or series of errors that are over.
-  package let pastTrouble: Incident?
+  @Indirect package private(set) var pastTrouble: Incident?
   /// The root of the incident that the service takes part in.
   package internal(set) var incident: String?
   /// How its trouble follows from that of another service.
   var link: RootSearch.Link?
   /// Its state as the origin of a period, where its own timeline shows less.
-  var statusInPeriod: ServiceStatus?
+  @Indirect var statusInPeriod: ServiceStatus?
   /// A fault that a cause proves without a symptom.
-  var provenFault: Incident?
+  @Indirect var provenFault: Incident?
 
   /// Its state by all that is known; the first case that applies decides.
   package var status: ServiceStatus {

@@ -53,6 +53,11 @@ package struct StackHealth: Equatable, Sendable {
     for fault in faults.filter({ fault in !fault.mayBeBlocked }) + faults.filter(\.mayBeBlocked)
     where !(past + incidents + interruptions).contains(where: fault.isTold) {
       var incident = fault.incident
+      // The lines that a pipe has kept may show the rest of a fault that a report saw in part.
+      if incident.sighting == nil, let seen = past.firstIndex(where: fault.isSeenInPart(as:)) {
+        past[seen].until = [past[seen].until, incident.until].compactMap(\.self).max()
+        continue
+      }
       // The engine's events may know the same crashes, and later ones.
       let same = past.firstIndex { other in
         other.root == incident.root && other.outage == nil && other.sighting == nil

@@ -95,7 +95,7 @@ package struct PlaceSearch {
     }
     if best.count == 1 { return places(of: best[0], all, complaint) }
     guard best.count == Self.maxPlaces, top > Self.minWeight else { return [] }
-    return best.map { $0.hit.line.place($0.hit.text, "the error message mentions this word") }
+    return best.map { $0.hit.line.place($0.hit.text, "this also appears in the error message") }
   }
 
   /// The one value of another service that the error quotes, as a server quotes its clients.
@@ -107,7 +107,7 @@ package struct PlaceSearch {
       guard hits.count == 1, let hit = hits.first, hit.line.owner != .service,
         hit.text == term.text, !hit.isKey, !hit.isInSecret, !hit.line.isOfAccounts
       else { continue }
-      let place = hit.line.place(hit.text, "the error message mentions this word")
+      let place = hit.line.place(hit.text, "this also appears in the error message")
       let found = respelled(place, hit, offered: [])
       // A refused user may be right, and only its password wrong.
       if term.blame != nil { return [found] }
@@ -179,7 +179,7 @@ package struct PlaceSearch {
       && (!match.term.text.contains("://") || hit.text.contains("://"))
       // A program that rejects a file has accepted the folder in which it found it.
       && !(match.term.isPath && match.term.text.contains(hit.text + "/"))
-    let note = isRejected ? "\(service) rejects this" : "the error message mentions this word"
+    let note = isRejected ? "\(service) rejects this" : "this also appears in the error message"
     let place = hit.line.place(hit.text, note, isWrong: isRejected)
     if isRejected, let split = splitArgument(at: hit) { return [split] }
     let definitions = settings.variables.filter { hit.isKey && $0.use.location == place.location }

@@ -40,8 +40,7 @@ struct FailingRoutes {
   /// The server errors of a route since its last success, or those of a share that keeps failing.
   private func failure(of route: Activity.Route) -> (symptom: Symptom, line: Evidence?)? {
     let history = RouteHistory(of: route, in: activity)
-    guard let burst = history.unresolvedFailures, !route.isProbe, !scans.explainFailures(of: route),
-      let responses = route.responses(ending: burst, where: { $0.outcome == .failed })
+    guard let (burst, responses) = history.fault, !route.isProbe, !scans.explainFailures(of: route)
     else { return nil }
     let isOfGateway = responses.kind.isOfGateway
     let noun = activity.unit == .job ? "run" : "request"
@@ -54,10 +53,6 @@ struct FailingRoutes {
         ? "\(burst.count) of \(total) \(noun)s"
         : "\(burst.count) of the last \(sinceFirst) accepted \(noun)s"
     } else {
-      let isStray =
-        route.successes > burst.count * HealthPolicy.longSeries
-        || isOfGateway && hasServedSinceLastFailure
-      guard burst.count >= HealthPolicy.minRepeats || !isStray else { return nil }
       share = burst.count == 1 ? "the last \(noun)" : "the last \(burst.count) \(noun)s"
     }
     let phrase = "has failed \(share) \(activity.unit == .job ? "of" : "to") \(route.text)"
@@ -66,11 +61,6 @@ struct FailingRoutes {
     var found = Self.symptom(fault, burst, responses)
     (found.symptom.kind, found.symptom.isOfGateway) = (.failedRequests, isOfGateway)
     return found
-  }
-
-  private var hasServedSinceLastFailure: Bool {
-    let lastFailure = activity.failures.kept.last?.last.record ?? 0
-    return activity.lastRequests.successes.last?.record ?? 0 > lastFailure
   }
 
   private func refusal(of route: Activity.Route) -> (symptom: Symptom, line: Evidence?)? {

@@ -7,8 +7,8 @@ import Rules
 
 /// The decisive line of a service's log, and the finding made of it.
 package struct ServiceFailure: Sendable {
-  private let analysis: LogAnalysis
-  private var line: ClassifiedLine
+  @Indirect private var analysis: LogAnalysis
+  @Indirect private var line: ClassifiedLine
   /// The runners-up.
   private var others: [ClassifiedLine]
   private var status: SymptomStatus

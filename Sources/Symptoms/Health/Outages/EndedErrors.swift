@@ -74,11 +74,11 @@ extension ServiceTimeline {
     log.successes.last ?? WorkHistory(activity).lastWorkLine(after: 0)
   }
 
-  /// Whether it logged a long series of results before an error.
+  /// Whether it logged a series of results before an error.
   package func loggedResults(before error: Occurrence) -> Bool {
     TaskLines(activity).series.contains { lines in
       lines.reportsResult && !lines.isGauge
-        && lines.count(after: 0) - lines.count(after: error.record) >= HealthPolicy.longSeries
+        && lines.count(after: 0) - lines.count(after: error.record) >= HealthPolicy.minRepeats
     }
   }
 

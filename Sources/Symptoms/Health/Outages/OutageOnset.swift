@@ -141,6 +141,9 @@ struct OutageOnset {
         symptom.level >= .error || symptom.isSeries && !outage.restarted.contains(service.name)
           || service.isProxy && symptom.isAboutPeer
       else { return nil }
+      // A line that a rule calls harmless may explain failures only while it comes with them.
+      let silence = outage.failures.first.seconds(since: burst.last) ?? 0
+      if symptom.isRoutine, silence > HealthPolicy.sameEvent { return nil }
       var evidence = service.line(kind, at: burst.first).evidence
       evidence.text = service.errorText(of: kind, in: symptom.text)
       return Line(service: service, symptom: symptom, evidence: evidence)
@@ -217,6 +220,9 @@ struct OutageOnset {
     }
     let elsewhere = kind.bursts.count - inOutages.reduce(0) { $0 + $1.count }
     guard elsewhere > 0 else { return true }
+    // A line of quiet times may be more frequent by chance, and then few failures come with it.
+    let isRareAmongFailures = burst.count * HealthPolicy.workPerError < outage.failures.count
+    if outage.kind == .failed, isRareAmongFailures { return false }
     if lead > 0, let earlier = kind.bursts.kept.first, !inOutages.contains(earlier),
       Self.continues(earlier, as: burst)
     {

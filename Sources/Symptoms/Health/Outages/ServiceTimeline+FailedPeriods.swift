@@ -28,10 +28,14 @@ extension ServiceTimeline {
       }
     }
     guard !outages.isEmpty else { return [] }
-    let routes = RouteHistory.all(in: activity)
+    let routes = RouteHistories(activity)
     for index in outages.indices {
       outages[index].unit = activity.unit
-      if isOver(outages[index], routes) { outages[index].status = .over }
+      let failures = outages[index].failures
+      let later = successes(after: failures.last.record)
+      if routes.hasRecovered(from: failures, laterSuccesses: later) {
+        outages[index].status = .over
+      }
     }
     return outages
   }
@@ -43,40 +47,11 @@ extension ServiceTimeline {
     return route.flatMap { $0.text.isEmpty ? nil : $0.text }
   }
 
-  /// Whether the requests that failed have succeeded again, and more of them than by chance.
-  private func isOver(_ outage: Outage, _ routes: [RouteHistory]) -> Bool {
-    let burst = outage.failures
-    let later = successes(after: burst.last.record)
-    // A route that nobody requests any more shares the recovery of one that failed with it.
-    let recoveredAtEnd = routes.flatMap(\.resolvedFailures).filter { run in
-      burst.contains(run) && burst.last.seconds(since: run.last) ?? 0 <= OutagePolicy.lag
-    }
-    for route in routes {
-      guard let failures = route.unresolvedFailures, failures.meets(burst) else { continue }
-      guard route.partialFailure == nil else { return false }
-      let beganWithOthers = recoveredAtEnd.contains { run in
-        run.first.seconds(since: failures.first) ?? 0 <= max(OutagePolicy.lead, run.tolerance)
-      }
-      let sharesRecovery = beganWithOthers && later >= HealthPolicy.longSeries
-      if failures.count >= HealthPolicy.minRepeats, !sharesRecovery { return false }
-    }
-    guard let latest = activity.failures.kept.last, latest.last.record <= burst.last.record
-    else { return true }
-    let rate = FailureRate(failures: burst.count, successes: burst.successes)
-    let needed = isIntermittent(outage) ? rate.successesNeeded : 0
-    return later >= max(HealthPolicy.minRepeats, min(needed, HealthPolicy.manyRecords))
-  }
-
-  /// Whether a route failed and succeeded by turns, as when one of several replicas is broken.
-  private func isIntermittent(_ outage: Outage) -> Bool {
-    activity.routes.contains { route in
-      route.failures.kept.count(where: outage.failures.contains) >= OutagePolicy.minFlaps
-    }
-  }
-
   /// Adds the failed requests of a service that also succeeds, where no single route shows them.
   package mutating func addIntermittentFailures() {
-    let open = failedPeriods.last { $0.status == .ongoing && isIntermittent($0) }
+    let open = failedPeriods.last { period in
+      period.status == .ongoing && RouteHistories(activity).isIntermittent(period.failures)
+    }
     guard let failures = open?.failures, failures.count >= HealthPolicy.longSeries,
       let request = activity.lastRequests.lastFailure,
       !symptoms.contains(where: { symptom in symptom.route?.isPartial == true })

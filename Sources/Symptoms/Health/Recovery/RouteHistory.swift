@@ -13,12 +13,6 @@ package struct RouteHistory: Sendable {
     partialFailure = PartialFailure(of: route, errors: activity.errors.all)
   }
 
-  /// The routes and jobs of a log that have ever failed.
-  static func all(in activity: Activity) -> [RouteHistory] {
-    let failed = activity.routes.filter { route in !route.failures.kept.isEmpty }
-    return failed.map { route in RouteHistory(of: route, in: activity) }
-  }
-
   package var rate: FailureRate { partialFailure?.rate ?? .always }
 
   /// The successes since its last failure.
@@ -28,6 +22,24 @@ package struct RouteHistory: Sendable {
   package var unresolvedFailures: Burst? {
     guard successesInRow < rate.successesNeeded else { return nil }
     return partialFailure?.failures ?? route.openFailures
+  }
+
+  /// The same, unless they are one or two accidents of a busy route or of a gateway that serves again.
+  package var fault: (failures: Burst, responses: Activity.Route.Responses)? {
+    guard let failures = unresolvedFailures,
+      let responses = route.responses(ending: failures, where: { last in last.outcome == .failed })
+    else { return nil }
+    let lastFailure = activity.failures.kept.last?.last.record ?? 0
+    let servesAgain = activity.lastRequests.successes.last?.record ?? 0 > lastFailure
+    let mayBeAccident =
+      route.successes > failures.count * HealthPolicy.longSeries
+      || responses.kind.isOfGateway && servesAgain
+    let isSeries = partialFailure != nil || failures.count >= HealthPolicy.minRepeats
+    return isSeries || !mayBeAccident ? (failures, responses) : nil
+  }
+
+  var timeOfLastSuccess: Timestamp? {
+    route.responses.filter { responses in responses.outcome == .done }.compactMap(\.last).max()
   }
 
   /// The refusals that no success has followed.

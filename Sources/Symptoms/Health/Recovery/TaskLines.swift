@@ -75,6 +75,15 @@ struct TaskLines: Sendable {
       errors.count >= HealthPolicy.minRepeats && count(during: errors) >= HealthPolicy.minRepeats
     }
 
+    /// Whether the lines have stopped, and errors have gone on for much longer than they ever paused.
+    var isReplacedByErrors: Bool {
+      let usualPause = max(HealthPolicy.minQuiet, HealthPolicy.quietGaps * longestPause)
+      return longestPause > 0
+        && complaints.contains { errors in
+          Moment(errors.last).seconds(since: last) ?? 0 > usualPause
+        }
+    }
+
     /// Whether the lines came before some errors, and so often that they were missed meanwhile.
     func paused(during errors: Burst) -> Bool {
       guard let before = bursts.last(where: { burst in burst.first.record < errors.first.record }),

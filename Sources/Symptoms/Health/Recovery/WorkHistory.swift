@@ -25,6 +25,8 @@ package struct FormerFailures: Equatable, Sendable, Codable {
   package var rate: FailureRate = .always
   /// The ids of the series of lines that went on beside the errors.
   var otherWork: [UInt64] = []
+  /// The ids of those that errors had replaced in the end; records of earlier releases lack them.
+  var replacedWork: [UInt64]?
 
   /// Work of which only the failure is known.
   package init() {}
@@ -49,15 +51,12 @@ package struct WorkHistory: Sendable {
   /// How some work fails in this log; take it before a repair replaces the container.
   package func failures(of work: InterruptedWork) -> FormerFailures {
     var former = FormerFailures()
-    switch work {
-    case .named(let name):
-      former.rate = histories(named: name).first?.rate ?? .always
-    case .task(let error):
-      let task = task(with: error)
-      guard let errors = task.errors else { break }
+    if let task = unnamedTask(of: work), let errors = task.errors {
       former.rate = rate(of: task)
       former.otherWork = taskLines.series.filter { lines in lines.ran(beside: errors) }.map(\.id)
-    case .anyTask: break
+      former.replacedWork = taskLines.series.filter(\.isReplacedByErrors).map(\.id)
+    } else if case .named(let name) = work {
+      former.rate = histories(named: name).first?.rate ?? .always
     }
     return former
   }
@@ -73,11 +72,11 @@ package struct WorkHistory: Sendable {
     of work: InterruptedWork, since restart: Timestamp? = nil,
     after former: FormerFailures = FormerFailures()
   ) -> Recovery {
-    switch work {
-    case .named(let name): return attempts(named: name, after: former).recovery(since: restart)
-    case .task(let error): return recovery(of: task(with: error), since: restart, after: former)
-    case .anyTask: return Attempts(lastSuccess: lastWorkLine(after: 0)).recovery(since: restart)
+    if let task = unnamedTask(of: work) { return recovery(of: task, since: restart, after: former) }
+    guard case .named(let name) = work else {
+      return Attempts(lastSuccess: lastWorkLine(after: 0)).recovery(since: restart)
     }
+    return attempts(named: name, after: former).recovery(since: restart)
   }
 
   /// The routes and jobs that have failed since a time, and have not recovered.
@@ -89,6 +88,16 @@ package struct WorkHistory: Sendable {
     let routes = failing.compactMap { name in histories(named: name).first }
     let withServerErrors = routes.filter { route in route.unresolvedFailures != nil }
     return withServerErrors.isEmpty ? routes : withServerErrors
+  }
+
+  /// Whether a route has failed or been refused since a time, and has not succeeded once.
+  package func hasOnlyFailed(route name: String, since start: Timestamp) -> Bool {
+    let histories = histories(named: name)
+    let open = histories.flatMap { history in
+      [history.unresolvedFailures, history.unresolvedRefusals]
+    }
+    return open.contains { run in run?.last.time ?? start > start }
+      && histories.compactMap(\.timeOfLastSuccess).allSatisfy { time in time < start }
   }
 
   /// How many more successes in a row a route or job needs, where it failed only in part.
@@ -162,8 +171,7 @@ package struct WorkHistory: Sendable {
     if lastFailure == nil, let refusals {
       return Attempts(lastFailure: refusals.last, missingSuccesses: max(1, missing))
     }
-    let successes = route.responses.filter { responses in responses.outcome == .done }
-    let lastSuccess = Moment(record: recordOfSuccess, time: successes.compactMap(\.last).max())
+    let lastSuccess = Moment(record: recordOfSuccess, time: history.timeOfLastSuccess)
     return Attempts(lastFailure: lastFailure, lastSuccess: lastSuccess, missingSuccesses: missing)
   }
 
@@ -193,6 +201,16 @@ package struct WorkHistory: Sendable {
       since: restart)
   }
 
+  /// The task of an error, or of a client such as `curl --fail`, which logs no route and no success.
+  private func unnamedTask(of work: InterruptedWork) -> FailedTask? {
+    if case .task(let error) = work { return task(with: error) }
+    guard case .named("") = work, activity.unit == .request,
+      activity.lastRequests.successes.isEmpty,
+      let failures = histories(named: "").first?.route.failures.kept.last
+    else { return nil }
+    return FailedTask(message: "", isBug: false, errors: failures)
+  }
+
   func task(with error: ErrorGroup) -> FailedTask {
     let logged = activity.errors.all.filter { group in group.key.matches(error.key) }
       .max { left, right in left.last.record < right.last.record }
@@ -207,7 +225,10 @@ package struct WorkHistory: Sendable {
     of lines: TaskLines.Series, for task: FailedTask, isRestarted: Bool = false,
     after former: FormerFailures = FormerFailures()
   ) -> TaskTable.Evidence {
-    let ranBeside = task.errors.map(lines.ran) == true || former.otherWork.contains(lines.id)
+    // The same error at start-up and in a later outage encloses the successes of its own task.
+    let ranBeside =
+      former.replacedWork?.contains(lines.id) != true
+      && (task.errors.map(lines.ran) == true || former.otherWork.contains(lines.id))
     return TaskTable.evidence(
       of: TaskTable.Facts(
         task: task, lines: lines, isRestarted: isRestarted, ranBesideErrors: ranBeside))

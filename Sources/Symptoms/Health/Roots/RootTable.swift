@@ -23,10 +23,6 @@ enum RootTable {
     .services { $0.linkMissingTables() },
     // PostgreSQL logs `too many clients already`, and its client repeats that.
     .services { $0.linkSameMessages() },
-    // The proxy itself was stopped.
-    .period(.ended) { $0.outage.kind == .down ? $0.outage.front : nil },
-    // A scheduler logs `another run holds the lock, skipping`.
-    .period(.logged) { $0.outage.line?.service },
     // The application is deployed, and then raises `KeyError` at each request.
     .period(.logged) { $0.endedServer.flatMap($0.raisingExceptions) },
     // Redis is killed for its memory again and again.
@@ -35,9 +31,7 @@ enum RootTable {
     .period(.named) { $0.namedPeer { !$0.service.isProxy } },
     // The checkout is slow, and so are the quotes that it asks for, or the queries of its database.
     .period(.waited) { $0.innermostWaiting },
-    // The application gets `503 Service Unavailable`, and one of its servers begins a new line.
-    .period(.logged) { $0.serverAtOnset },
-    // The same, and that server only logs the requests that it fails.
+    // The application gets `503 Service Unavailable`, and one of its servers logs failed requests.
     .period(.failedRequests) { $0.failingUpstream },
     // PostgreSQL begins to log `No space left on device`.
     .period(.logged) { $0.deepestOwnError?.name },

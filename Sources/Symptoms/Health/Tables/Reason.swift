@@ -92,7 +92,12 @@ struct Reason {
   static func symptom(_ facts: ServiceFacts) -> Reason {
     let requests = facts.symptoms(.current).first { $0.kind != .line }
     guard let symptom = requests ?? facts.leadingSymptom else { return Reason("logs errors") }
-    let what = symptom.level == .warning ? "a warning" : "an error"
+    let what =
+      switch symptom.level {
+      case .note: "a possible problem"
+      case .warning: "a warning"
+      case .error, .fatal: "an error"
+      }
     let count =
       (facts.timeline.activity.lines.isCut ? "at least " : "")
       + "\(symptom.group?.count ?? symptom.count)"
@@ -111,7 +116,7 @@ struct Reason {
         facts.hasStopped(symptom)
           ? "logged \(what) \(count) times"
           : "keeps logging \(what): \(count) times"
-      case .line: isLast ? "ends its log with \(what)" : "has logged \(what)"
+      case .line: isLast ? "logged \(what) at the end of its log" : "has logged \(what)"
       }
     var reason = Reason(text, since: symptom.first.time)
     reason.why.isAboutLine = symptom.kind == .line
@@ -139,7 +144,8 @@ struct Reason {
     let text =
       switch wait.progress {
       case .overdue: "has not started: it keeps waiting \(wait.object)"
-      case .doubtful, .pending: "may not have started yet: its log ends with a wait \(wait.object)"
+      case .doubtful, .pending:
+        "may not have started yet: its last log line says that it is waiting \(wait.object)"
       }
     return Reason(text, since: wait.first.time)
   }

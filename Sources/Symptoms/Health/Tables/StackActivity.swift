@@ -98,9 +98,7 @@ struct StackActivity {
       }
     }
     pastFailures = working.reduce(into: [:]) { failures, service in
-      let routes = RouteHistory.all(in: service.activity)
-      let recovered = routes.filter { route in route.unresolvedFailures == nil }
-      failures[service.name] = recovered.flatMap(\.resolvedFailures)
+      failures[service.name] = RouteHistories(service.activity).pastFailures
     }
     services = timelines
     self.end = end

@@ -65,7 +65,9 @@ extension SymptomFacts {
     let since = symptom.first.record - (symptom.hasLevel && !isFatal ? 1 : 0)
     let endOfRun = isBeforeReady ? ready.record : .max
     let answers = log.successes.map(\.record) + log.probes.map { probe in probe.record - 1 }
-    let hasRunAnswered = answers.contains { record in record >= since && record < endOfRun }
+    let hasFailedRequest = symptom.group.map(service.activity.work(failedBy:))?.isEmpty == false
+    let hasRunAnswered =
+      hasFailedRequest || answers.contains { record in record >= since && record < endOfRun }
     // With more ready lines, the run that ended last may be a later one.
     let end = log.starts <= 2 ? service.container?.finished : nil
     let hasRunGoneOn =

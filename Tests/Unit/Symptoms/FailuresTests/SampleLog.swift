@@ -41,8 +41,19 @@ enum SampleLog {
     return activity
   }
 
+  /// A log with one line each second.
+  static func timedActivity(_ lines: [String]) -> Activity {
+    var activity = Activity()
+    for (second, line) in lines.enumerated() {
+      let time = Timestamp(nanoseconds: Int64(second) * 1_000_000_000)
+      add(line, second + 1, at: time, to: &activity)
+    }
+    return activity
+  }
+
   static func add(
-    _ line: String, _ number: Int, _ recordLevel: LineLevel = .unknown, to activity: inout Activity
+    _ line: String, _ number: Int, _ recordLevel: LineLevel = .unknown, at time: Timestamp? = nil,
+    to activity: inout Activity
   ) {
     let levels: [LineLevel: Level] = [
       .quiet: .info, .warning: .warning, .error: .error, .fatal: .fatal,
@@ -52,7 +63,7 @@ enum SampleLog {
       line.withByteText { text in
         let event = interpreter.event(of: text, source: "a.log") { record in
           (record.line, record.level, record.message) = (number, levels[recordLevel], text)
-          (record.lentLineOffsets, record.time) = (offsets, nil)
+          (record.lentLineOffsets, record.time) = (offsets, time?.nanoseconds)
         }
         withExtendedLifetime(interpreter) { activity.take(event) }
       }

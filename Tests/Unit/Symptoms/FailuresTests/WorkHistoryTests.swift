@@ -36,6 +36,31 @@ struct WorkHistoryTests {
     #expect(WorkHistory(activity).recovery(of: .task(error)) == expected)
   }
 
+  @Test(arguments: [(false, Recovery.recovered), (true, .failing)])
+  func resultsProveARepairOnlyIfTheErrorsHadStoppedThem(wentOn: Bool, expected: Recovery) throws {
+    let error = "ERROR the drawer is jammed"
+    let results = (0..<14).map { number in "INFO sold \(number)" }
+    let outage = results.flatMap { result in wentOn ? [result, error] : [error] }
+    let before = SampleLog.timedActivity([error, error] + results + outage)
+    let after = SampleLog.timedActivity([error, error] + results + outage + results)
+    let task = InterruptedWork.task(try #require(before.errors.all.first))
+    let former = WorkHistory(before).failures(of: task)
+    #expect(WorkHistory(after).recovery(of: task, after: former) == expected)
+  }
+
+  @Test(arguments: [("page loaded", Recovery.recovered), ("still waiting", .failing)])
+  func aClientThatLogsOnlyFailedRequestsRecoversByItsResults(line: String, expected: Recovery) {
+    var activity = Activity()
+    for number in 1...3 {
+      let place = activity.addRecord(source: "a.log", line: number, time: nil, level: nil)
+      activity.addRequest(
+        status: 502, hash: 1, segments: 0, at: place, route: { "" },
+        sample: { Evidence(source: "") })
+    }
+    for number in 4...5 { SampleLog.add(line, number, to: &activity) }
+    #expect(WorkHistory(activity).recovery(of: .named("")) == expected)
+  }
+
   @Test(arguments: [(30, .recovered), (10, .untried)] as [(Int64, Recovery)])
   func aSuccessInAnyReplicaShowsTheRecovery(second: Int64, expected: Recovery) {
     func time(_ second: Int64) -> Timestamp { Timestamp(nanoseconds: second * 1_000_000_000) }

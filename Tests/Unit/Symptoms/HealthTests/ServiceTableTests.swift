@@ -83,7 +83,7 @@ struct ServiceTableTests {
     Case(
       afterEarlierRun.logs(.work, every: 1, 60...90), .recovering,
       "restarted and has logged neither errors nor successes since"),
-    Case(afterEarlierRun.logs(.fatal, at: [60]), .failing, "ends its log with an error"),
+    Case(afterEarlierRun.logs(.fatal, at: [60]), .failing, "logged an error at the end of its log"),
     Case(
       .running().logs(.ready, at: [1]).logs(.error, every: 0.1, 50...51).logs(
         .work, every: 1, 61...100), .healthy, "runs"),
@@ -120,7 +120,7 @@ struct ServiceTableTests {
     Case(
       .running(since: 90).logs(.ready, at: [1]).logs(.error, at: [50]), .recovering,
       "restarted and has logged neither errors nor successes since"),
-    Case(.logAlone().logs(.error, at: [100]), .suspect, "ends its log with an error"),
+    Case(.logAlone().logs(.error, at: [100]), .suspect, "logged an error at the end of its log"),
     Case(
       .logAlone().logs(.error, every: 1, 90...100), .suspect,
       "keeps logging an error: 11 times"),
@@ -134,6 +134,26 @@ struct ServiceTableTests {
     let status = MadeTimeline.health([row.service], at: 100).services["api"]?.status
     #expect(status?.state == row.state)
     #expect(status?.reason == row.testDescription)
+  }
+
+  private static let wait = MadeTimeline.Entry.counted("Waiting for postgres...", .note)
+
+  @Test(arguments: [
+    (30.0, false, ServiceStatus.State.starting), (90, false, .failing), (90, true, .healthy),
+  ])
+  func aServerThatOnlyWaitsIsNotHealthy(now: Double, listens: Bool, state: ServiceStatus.State) {
+    let server = MadeTimeline.running().logs(Self.wait, at: [1]).with { timeline in
+      (timeline.isServer, timeline.isListening) = (true, listens)
+    }
+    #expect(MadeTimeline.health([server], at: now).services["api"]?.status.state == state)
+  }
+
+  @Test func aSavedLogThatEndsWithAWaitNamesTheAwaitedServer() {
+    let server = MadeTimeline.logAlone().logs(Self.wait, at: [3]).needs("db").with { timeline in
+      timeline.declaresPorts = true
+    }
+    let health = MadeTimeline.health([server, .logAlone("db").logs(.ready, at: [2])], at: 3)
+    #expect(health.services["api"]?.status.reason.hasSuffix("waiting for postgres") == true)
   }
 
   @Test(arguments: [("Running migrations:", true), ("No migrations to apply.", false)])

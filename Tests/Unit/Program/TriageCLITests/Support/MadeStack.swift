@@ -16,12 +16,12 @@ struct MadeStack {
   mutating func add(
     _ service: String, image: String = "shop", created: Int = 0, started: Int = 0, exit: Int? = nil,
     restart: String = "no", restarts: Int = 0, project: String = "shop", mounting: String? = nil,
-    restartingSince: Int? = nil, isPaused: Bool = false, address: String? = nil
+    restartingSince: Int? = nil, ended: Int? = nil, isPaused: Bool = false, address: String? = nil
   ) {
     let alive = isPaused ? "paused" : "running"
     let status = restartingSince != nil ? "restarting" : exit == nil ? alive : "exited"
     let network = address.map { #""NetworkSettings":{"Networks":{"net":{"IPAddress":"\#($0)"}}},"# }
-    let finished = restartingSince.map { #","FinishedAt":"\#(Self.time($0))""# } ?? ""
+    let finished = (restartingSince ?? ended).map { #","FinishedAt":"\#(Self.time($0))""# } ?? ""
     let mount = mounting.map {
       #"{"Type":"bind","Source":"/srv/x","Destination":"\#($0)","RW":true}"#
     }

@@ -207,7 +207,7 @@ struct IncidentKindTests {
     ("nights-weaviate/weaviate-2", "FAULTY  weaviate is slow", "collection Article"),
     ("nights-2/cron-1", "FAULTY  backup is stalled", "another run holds"),
     ("nights/links-2", "RECOVERED", "is DOWN, reason: Layer4"),
-    ("nights-2/caddy-2", "HEALTHY", "An interruption"),
+    ("nights-2/caddy-2", "HEALTHY", "A short interruption"),
   ])
   func aRecordedNightIsToldByItsOwnFacts(night: String, start: String, fact: String) {
     let bundle = Repository.recorded.appending(path: night + "/bundle.tar.gz").path

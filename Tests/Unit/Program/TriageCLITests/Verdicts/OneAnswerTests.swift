@@ -13,6 +13,9 @@ struct OneAnswerTests {
       let failedRequests: Int?
     }
 
+    struct Line: Decodable { let line: Int? }
+
+    let decisive: [Line]
     let services: [Service]
     let incidents: [Incident]
     let work: [Work]
@@ -77,6 +80,26 @@ struct OneAnswerTests {
     for blame in markdown.matches(of: /the cause of the failure of (\S+) is here/) {
       #expect(report.incidents.map(\.root).contains(String(blame.1)))
     }
+  }
+
+  @Test(arguments: Sweep.of(logs.filter { log in log.contains("/broken/") }, few: 3))
+  func theTerminalQuotesTheFirstErrorOfTheJSONReport(log: String) throws {
+    let terminal = Self.report(log, format: "terminal")
+    let citations = terminal.matches(of: /\n  (?:Logged at )?compose-logs\.txt:(\d+)/)
+    let quoted = citations.compactMap { citation in Int(citation.1) }
+    #expect(try quoted.first == Self.report(log).decisive.first?.line, "\(terminal)")
+  }
+
+  @Test func aFaultThatTheAPIStillShowsIsNotToldAsEnded() {
+    let stack = Repository.recorded.appending(path: "recordings/full-seed-with-app@1.32.5")
+    let terminal = Self.report(stack.path(), format: "terminal")
+    #expect(terminal.ranges(of: "run as separate RAFT clusters").count == 1, "\(terminal)")
+  }
+
+  @Test func aCauseQuotesItsExceptionAndNotTheWrapper() {
+    let stack = Repository.recorded.appending(path: "recordings/python-missing-env-crash-loop")
+    let terminal = Self.report(stack.path(), format: "terminal")
+    #expect(terminal.contains("| KeyError: ") && !terminal.contains("| RuntimeError: "))
   }
 
   @Test(arguments: Sweep.of(logs, few: 4))

@@ -94,6 +94,16 @@ struct OneIncidentPerFaultTests {
     #expect(try sizes(log) == [expected])
   }
 
+  @Test(arguments: [(503, "maps was failed"), (200, "api was failed")])
+  func aRelayedErrorBeginsInTheServerThatFailsRequests(status: Int, expected: String) throws {
+    var log = TimedStackLog()
+    add("/cart", to: &log, failing: [100..<160], "ERROR lookup gave 503 Service Unavailable")
+    for second in 0..<220 {
+      log.request("/tile", to: "maps-1", at: second, status: 100..<160 ~= second ? status : 200)
+    }
+    #expect(try log.told() == [expected])
+  }
+
   @Test func theErrorOfAClientIsNotToldAsThatOfItsServer() throws {
     var log = TimedStackLog()
     add("/cart", to: &log, failing: [100..<160], "ERROR the tileset storage refused the lookup")

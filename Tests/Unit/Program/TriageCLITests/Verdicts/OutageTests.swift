@@ -76,6 +76,15 @@ struct OutageTests {
     #expect(try night.json().recovered.map(\.root) == [root])
   }
 
+  @Test(arguments: [
+    ("create_uring failed: falling back to libaio", false), ("ERROR the tariffs were lost", true),
+  ])
+  func aHarmlessLineBeforeAnOutageIsNotItsCause(line: String, isCause: Bool) throws {
+    var night = Night(failing: 100..<160)
+    for second in 91...94 { night.log("mariadb", at: second, line) }
+    #expect(try (night.json().recovered.map(\.root) == ["mariadb"]) == isCause)
+  }
+
   @Test(arguments: [(500, "FAULTY"), (200, "RECOVERED")])
   func aRouteStaysBrokenUntilItSucceeds(lastStatus: Int, verdict: String) throws {
     var night = Night(seconds: 0)

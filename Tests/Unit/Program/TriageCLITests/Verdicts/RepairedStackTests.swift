@@ -84,10 +84,14 @@ struct RepairedStackTests {
     #expect(try stack.verdict() == "FAULTY")
   }
 
-  @Test(arguments: [(30, "RECOVERED"), (0, "FAULTY")])
-  func aFaultOfLoadAlsoNeedsARestart(started: Int, verdict: String) throws {
+  @Test(arguments: [
+    (30, "/orders/7", "RECOVERED"), (0, "/orders/7", "RECOVERED"), (0, "/health", "FAULTY"),
+  ])
+  func aConnectionLimitIsOverWhenTheFailedRouteSucceeds(started: Int, path: String, verdict: String)
+    throws
+  {
     var stack = Self.broken(Self.crowded, started: started)
-    stack.log("api", at: 40, Self.request("/orders/7", 200))
+    stack.log("api", at: 40, Self.request(path, 200))
     #expect(try stack.verdict() == verdict)
   }
 

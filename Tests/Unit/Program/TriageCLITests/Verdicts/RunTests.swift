@@ -55,7 +55,7 @@ struct RunTests {
     stack.add("web")
     stack.log("job", at: 1, line)
     let report = try stack.report()
-    #expect(report.contains("cannot tell whether job works") == isNamed)
+    #expect(report.contains("do not show whether job works") == isNamed)
     #expect(report.contains("job last logged: ") == isNamed)
   }
 }

@@ -51,12 +51,14 @@ struct SeparateUserTests {
 
   @Test(arguments: [("INFO Task export succeeded in 0.02s", true), ("INFO waiting for db", false)])
   func onlyResultsShowThatAUserHasWorked(line: String, hasWorked: Bool) throws {
-    let report = try Self.report(user: "reader", jobsBefore: 30, line: line)
+    let report = try Self.report(user: "reader", jobsBefore: 4, line: line)
     #expect(report.contains("worked earlier") == hasWorked, "\(report)")
   }
 
   @Test func aUserThatHasNeverWorkedMayBeMissing() throws {
-    #expect(try Self.report(user: "reader").contains("without the user reader. Create it"))
+    let report = try Self.report(user: "reader")
+    #expect(report.contains("the user reader is missing or has another password"), "\(report)")
+    #expect(report.contains("without the user reader. Create it"))
   }
 
   @Test func aUserThatWorksIsNoRisk() throws {

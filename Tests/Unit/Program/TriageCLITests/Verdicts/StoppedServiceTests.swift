@@ -28,6 +28,19 @@ struct StoppedServiceTests {
     #expect(try stack.verdict() == verdict)
   }
 
+  @Test(arguments: [(10, "KeyError"), (60, "not running")])
+  func stoppingTheWholeStackKeepsAnEarlierFault(firstError: Int, headline: String) throws {
+    var stack = MadeStack()
+    stack.files = Self.stack(web: "    depends_on: [api]\n").files
+    for service in ["api", "web"] {
+      stack.add(service, exit: 143, restart: "always", ended: 60)
+      stack.log(service, at: 1, "Listening on http://0.0.0.0:8000")
+    }
+    for second in firstError...60 { stack.log("web", at: second, "KeyError: 'price'") }
+    let firstLine = try stack.report().prefix { character in character != "\n" }
+    #expect(firstLine.hasPrefix("FAULTY") && firstLine.contains(headline), "\(firstLine)")
+  }
+
   @Test func aServiceOfAProfileMayBeStopped() throws {
     var stack = Self.stack(web: "    profiles: [debug]\n")
     stack.add("web", exit: 0, restart: "always")

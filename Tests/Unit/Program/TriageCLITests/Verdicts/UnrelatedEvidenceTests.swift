@@ -106,7 +106,7 @@ struct UnrelatedEvidenceTests {
     let plain = try Answer(Self.log(fault, until: end).report("--json"))
     #expect((plain.incidents + plain.recovered).map(\.root) == [fault.root])
     let choices = [Addition.allCases] + Addition.allCases.map { addition in [addition] }
-    for additions in Sweep.of(choices, few: 1) {
+    for additions in Sweep.of(choices, few: end == Self.outage.upperBound ? choices.count : 1) {
       let noisy = try Answer(Self.log(fault, until: end, with: additions).report("--json"))
       #expect(noisy == plain, "with \(additions)")
     }

@@ -1,0 +1,47 @@
+import Findings
+
+/// The routes and jobs of a log that have ever failed; decides whether a period of failures is over.
+struct RouteHistories {
+  private let activity: Activity
+  private let routes: [RouteHistory]
+
+  init(_ activity: Activity) {
+    self.activity = activity
+    let failed = activity.routes.filter { route in !route.failures.kept.isEmpty }
+    routes = failed.map { route in RouteHistory(of: route, in: activity) }
+  }
+
+  /// The failures of the routes that have recovered since.
+  var pastFailures: [Burst] {
+    routes.filter { route in route.unresolvedFailures == nil }.flatMap(\.resolvedFailures)
+  }
+
+  /// Whether the requests that failed have succeeded again, and more of them than by chance.
+  func hasRecovered(from burst: Burst, laterSuccesses later: Int) -> Bool {
+    // A route that nobody requests any more shares the recovery of one that failed with it.
+    let recoveredAtEnd = routes.flatMap(\.resolvedFailures).filter { run in
+      burst.contains(run) && burst.last.seconds(since: run.last) ?? 0 <= OutagePolicy.lag
+    }
+    for route in routes {
+      guard let failures = route.unresolvedFailures, failures.meets(burst) else { continue }
+      guard route.partialFailure == nil else { return false }
+      let beganWithOthers = recoveredAtEnd.contains { run in
+        run.first.seconds(since: failures.first) ?? 0 <= max(OutagePolicy.lead, run.tolerance)
+      }
+      let sharesRecovery = beganWithOthers && later >= HealthPolicy.longSeries
+      if failures.count >= HealthPolicy.minRepeats, !sharesRecovery { return false }
+    }
+    guard let latest = activity.failures.kept.last, latest.last.record <= burst.last.record
+    else { return true }
+    let rate = FailureRate(failures: burst.count, successes: burst.successes)
+    let needed = isIntermittent(burst) ? rate.successesNeeded : 0
+    return later >= max(HealthPolicy.minRepeats, min(needed, HealthPolicy.manyRecords))
+  }
+
+  /// Whether a route failed and succeeded by turns, as when one of several replicas is broken.
+  func isIntermittent(_ burst: Burst) -> Bool {
+    activity.routes.contains { route in
+      route.failures.kept.count(where: burst.contains) >= OutagePolicy.minFlaps
+    }
+  }
+}
