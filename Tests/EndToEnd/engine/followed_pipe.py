@@ -122,7 +122,7 @@ def check_other_readers() -> None:
     # The same names and words at other times fit the files, but are not those of these containers.
     for edit, is_own in ("", True), ("s/:[0-9][0-9]:/:61:/", False):
         result = shell(f'docker compose logs | sed "{edit}" | "$LOGTRIAGE"')
-        assert "compose.yaml:" in result.stdout and ("files and state" in result.stdout) == is_own, result
+        assert "compose.yaml:" in result.stdout and ("files and containers" in result.stdout) == is_own, result
     shell("docker compose logs > saved")
     result = shell('(cat saved; sleep 11) | timeout 10 "$LOGTRIAGE" --json --no-project')
     assert json.loads(result.stdout)["verdict"] == "faulty", result

@@ -14,8 +14,12 @@ struct AnalysisValidity {
 
   private func misses(_ incidents: [Incident]) -> Bool {
     guard let end else { return false }
-    // Beside a fault that it knows, further failures are no news.
-    let times = incidents.compactMap { incident in
+    // Beside a fault that it knows, further failures and crashes are no news.
+    let down = Set(analysed.incidents.filter { incident in incident.kind == .down }.map(\.root))
+    let others = incidents.filter { incident in
+      incident.kind != .down || !down.contains(incident.root)
+    }
+    let times = others.compactMap { incident in
       (analysed.isBroken ? incident.outage?.first : incident.outage?.last) ?? incident.since
     }
     return times.contains { time in time > end }

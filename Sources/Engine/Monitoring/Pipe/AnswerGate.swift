@@ -12,6 +12,8 @@ struct AnswerGate {
   /// Whether a new answer has yet to show that it holds.
   var isWaiting: Bool { waitingSince != nil }
 
+  var shownVerdict: String? { shown?.first }
+
   /// Takes the gist of the present answer, which begins with its verdict.
   mutating func admits(_ gist: [String], at now: ContinuousClock.Instant) -> Bool {
     // The cause of a new fault may change with each line, which must not hold its verdict back.

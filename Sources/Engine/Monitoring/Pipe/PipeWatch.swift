@@ -143,7 +143,8 @@ package final class PipeWatch: Sendable {
     if isRestarting || !assessment.isBroken { headline.withLock { $0.show(nil) } }
     guard headline.withLock({ $0.admits(answer, at: .now) }) else { return }
     if assessment.isBroken, isRestarting {
-      guard gate.admits([verdict], at: .now) else { return }
+      // The cause on the screen says more than this notice, also while it is being repaired.
+      guard gate.shownVerdict != verdict, gate.admits([verdict], at: .now) else { return }
       announce(
         "\(verdict.uppercased())  Containers are stopping or restarting; the cause will follow shortly."
       )

@@ -46,7 +46,9 @@ package struct ProjectHistory: Sendable {
     case .event(let event, let line) where Self.keptActions.contains(event.action):
       events.append(line + [0x0A])
       changes += 1
-      if ["kill", "stop", "create"].contains(event.action) { lastStop = .now }
+      // Other signals make a program reload its settings.
+      let isKill = event.action == "kill" && ContainerEvent.stopSignals.contains(event.signal ?? 9)
+      if isKill || ["stop", "create"].contains(event.action) { lastStop = .now }
       if event.action == "destroy" { remove(event.container) }
     default: break
     }

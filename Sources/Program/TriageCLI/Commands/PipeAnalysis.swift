@@ -120,7 +120,7 @@ struct PipeAnalysis: Sendable {
       !reading.outcome.containers.isEmpty, !reading.outcome.logs.isEmpty
     else { return nil }
     reading.outcome.report.notes.append(
-      "Used the files and state of project \(name) too (disable with --no-project).")
+      "Used the files and containers of project \"\(name)\" too (disable with --no-project).")
     return reading.reviewed(context.environment)
   }
 

@@ -43,6 +43,15 @@ struct AnalysisValidityTests {
     #expect(!isOvertaken(.faulty, by: answer(.recovered, 10...20)))
   }
 
+  @Test(arguments: [("api", false), ("db", true)])
+  func aCrashLoopYieldsOnlyToTheCrashOfAnotherService(crashed: String, yields: Bool) {
+    var (analysed, lines) = (answer(.faulty, 50...90), answer(.faulty, 120...120))
+    analysed.incidents[0].kind = .down
+    lines.incidents[0].kind = .down
+    lines.incidents[0].root = crashed
+    #expect(AnalysisValidity(analysed: analysed, end: time(100)).isOvertaken(by: lines) == yields)
+  }
+
   @Test func aFaultYieldsToANewOneAndNotToItsOwnFailures() {
     #expect(isOvertaken(.faulty, by: answer(.faulty, 120...130)))
     #expect(!isOvertaken(.faulty, by: answer(.faulty, 50...130)))

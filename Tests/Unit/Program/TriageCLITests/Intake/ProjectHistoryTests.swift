@@ -55,6 +55,15 @@ struct ProjectHistoryTests {
         == "\(Self.event("pause", at: 1))\n\(Self.event("unpause", at: 2))\n")
   }
 
+  @Test(arguments: [(15, true), (12, false)])
+  func aReloadIsNoStop(signal: Int, isStop: Bool) {
+    let attributes = #""ID":"old","Attributes":{"signal":"\#(signal)"}"#
+    let line = Array(Self.event("kill", at: 3).replacing(#""ID":"old""#, with: attributes).utf8)
+    var history = Self.history
+    for event in ContainerEvent.list(lines: line).events { history.take(.event(event, line: line)) }
+    #expect((history.lastStop != nil) == isStop)
+  }
+
   @Test func theSecretsOfAReplacedContainerStayHidden() {
     var redactor = Redactor()
     Self.history.learn(into: &redactor)
