@@ -471,7 +471,7 @@ rules:
       - {class: start-command-broken, match: '{script:path}: cannot execute: required file not found'}
       - '{name:path}: no such file or directory'
       - '{name:path}: No such file or directory'
-    fix: Check that an earlier step copies or creates {name}, that WORKDIR is the right folder, and that .dockerignore does not exclude it
+    fix: Check that an earlier step copies or creates the missing file, that WORKDIR is the right folder, and that .dockerignore does not exclude it
     examples:
       match:
         - |

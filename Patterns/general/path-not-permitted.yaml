@@ -29,6 +29,8 @@ rules:
       - 'PermissionDenied, message'
       - 'must be accessible by owner only'
       - 'dub path {path} writable] FAILED'
+    # An HTTP or gRPC API refuses a request with the same words.
+    unless: ['403 Forbidden', 'code = PermissionDenied', 'StatusCode.PERMISSION_DENIED']
   - role: hint
     class: path-not-permitted
     match:

@@ -44,7 +44,10 @@ rules:
       - 'npm error Exit handler never called!'
       - 'npm ERR! Exit handler never called!'
       - 'npm ERR! cb() never called!'
-    fix: Run the install again and read its log; check the memory limit and the way to the registry. The commands of the packages are missing until it succeeds.
+    fix: Run the install again and read its log. Check that it has enough memory and can reach the npm registry. Until it succeeds, the programs that the packages provide are missing.
+    examples:
+      match:
+        - 'npm error Exit handler never called!'
   - role: hint
     class: start-command-broken
     match:

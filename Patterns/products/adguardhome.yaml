@@ -9,7 +9,7 @@ rules:
   - match: 'listen udp {address}:53: bind: address already in use'
     class: port-taken
     object: '53'
-    meaning: Another DNS server has the port, on the host usually systemd-resolved.
+    meaning: Another DNS server is using the port; on the host, this is usually systemd-resolved.
     fix: Set DNSStubListener=no in resolved.conf, or publish on one address of the host.
     source: AdguardTeam/AdGuardHome internal/home/web.go @75e43ab5
   - match: 'listen udp {address}:53: bind: permission denied'
@@ -27,8 +27,13 @@ rules:
     class: setting-invalid
     object: AdGuardHome.yaml
     meaning: The configuration is not valid YAML.
-    fix: Correct it or restore a copy.
+    fix: Copy the file first. Then correct it, or restore a backup; changes since the backup are lost.
     source: AdguardTeam/AdGuardHome internal/configmigrate/migrator.go @75e43ab5
+    examples:
+      match:
+        - |
+          adguardhome-1  | parsing config file for upgrade: yaml: control characters are not allowed
+          adguardhome-1 exited with code 1
   - match: 'unknown current schema version'
     class: data-version
     object: schema_version

@@ -13,13 +13,13 @@ rules:
   - match: 'ERROR! Maximum number of retries ({}) reached.'
     class: connection-refused
     object: AIRFLOW__DATABASE__SQL_ALCHEMY_CONN
-    meaning: The database or the broker did not answer; the last result is printed below it.
+    meaning: The database or the broker did not respond; the result of the last check is logged after this line.
     fix: Correct the connection address; wait for the service with a healthcheck.
     source: apache/airflow scripts/docker/entrypoint_prod.sh @04de75f272f8
   - match: 'There are still unapplied migrations after {} seconds.'
     class: database-not-prepared
     object: airflow-init
-    meaning: The database was not prepared, or the images of init and of the others differ.
+    meaning: The database was not migrated, or the init service uses a different image from the other services.
     fix: Back up the database, and run airflow db migrate once (the init service) with the same tag as all others.
     source: apache/airflow airflow/utils/db.py
   - match: 'ERROR! You should run the image with GID=0'
@@ -31,13 +31,13 @@ rules:
   - match: 'ERROR! Airflow Admin password not set via _AIRFLOW_WWW_USER_PASSWORD or _AIRFLOW_WWW_USER_PASSWORD_CMD variables!'
     class: setting-missing
     object: _AIRFLOW_WWW_USER_PASSWORD
-    meaning: The first user is to be created without a password.
+    meaning: No password is set for the initial user.
     fix: Set the variable in the init service.
     source: apache/airflow scripts/docker/entrypoint_prod.sh @04de75f272f8
   - match: "PermissionError: [Errno 13] Permission denied: '/opt/airflow/{path}'"
     class: path-not-permitted
     object: '{path}'
-    meaning: The folder on the host belongs to another user than the one of Airflow.
+    meaning: The host folder is not owned by the Airflow user.
     fix: 'Let the user of the container write /opt/airflow/{path}. For the folder logs, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 50000:0 /opt/airflow/logs`'
     source: seen in public reports
   - match: 'cryptography.fernet.InvalidToken'

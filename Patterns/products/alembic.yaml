@@ -17,7 +17,7 @@ rules:
   - match: 'Target database is not up to date.'
     class: database-not-prepared
     object: upgrade head
-    meaning: A new migration was asked for before the old ones ran.
+    meaning: A new migration was requested before the existing ones were applied.
     fix: 'Back up the database, and run the migrations: alembic upgrade head'
     source: sqlalchemy/alembic alembic/autogenerate/api.py @20e58db0
   - match: "No config file '{path}' found, or file has no '[{section}]' section"
@@ -35,7 +35,7 @@ rules:
   - match: "No 'script_location' key found in configuration."
     class: setting-missing
     object: script_location
-    meaning: The ini file lacks the folder.
+    meaning: The ini file does not specify the migrations folder.
     fix: 'Copy alembic.ini into the image, and run alembic in its folder or name it with -c. The file must set script_location.'
     source: sqlalchemy/alembic alembic/script/base.py @20e58db0
     examples:

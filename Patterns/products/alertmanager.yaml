@@ -7,7 +7,7 @@ rules:
     role: ready
   - match: 'Loading configuration file failed{cause}'
     class: setting-invalid
-    meaning: The YAML or a receiver in it is refused; err has the reason.
+    meaning: The YAML or one of its receivers is invalid; the err field gives the reason.
     fix: Correct it; amtool check-config tests it.
     source: prometheus/alertmanager config/coordinator.go @68fb2d57
   - match: 'unable to create data directory: {cause}'
@@ -19,9 +19,14 @@ rules:
   - match: 'unable to initialize gossip mesh'
     class: cluster-membership
     object: '--cluster.advertise-address'
-    meaning: No private address was found to tell other members.
-    fix: Set --cluster.listen-address= (empty) for a single one, or --cluster.advertise-address.
+    meaning: No private IP address was found to advertise to other cluster members.
+    fix: Set --cluster.listen-address= (empty) for a single instance, or set --cluster.advertise-address.
     source: prometheus/alertmanager app/app.go @68fb2d57
+    examples:
+      match:
+        - |
+          alertmanager-1  | level=error msg="unable to initialize gossip mesh" err="create memberlist: Failed to get final advertise address: Failed to parse advertise address"
+          alertmanager-1 exited with code 1
   - match: 'no global SMTP smarthost set'
     class: setting-invalid
     object: global.smtp_smarthost
@@ -35,7 +40,7 @@ rules:
     source: prometheus/alertmanager config/config.go @68fb2d57
   - match: 'Notify for alerts failed{cause}'
     class: peer-unreachable
-    meaning: A message could not be sent; err tells why.
+    meaning: A notification could not be sent; the err field gives the reason.
     fix: Check address, login and outbound connectivity.
     source: prometheus/alertmanager dispatch/dispatch.go @68fb2d57
   - match: 'msg="Listen error"'

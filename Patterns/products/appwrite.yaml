@@ -8,21 +8,31 @@ rules:
   - match: 'Failed to connect to database: {cause}'
     class: connection-refused
     object: _APP_DB_HOST
-    meaning: The database did not answer in all tries.
-    fix: Look at the mariadb (or mongodb) service; the password in .env must be the one of the volume.
+    meaning: The database did not respond to any connection attempt.
+    fix: Check the mariadb (or mongodb) service; the password in .env must match the one stored in its volume.
     source: appwrite/appwrite app/http.php @0cefd06153
+    examples:
+      match:
+        - |
+          appwrite-1  | Failed to connect to database: Connection refused
+          appwrite-1 exited with code 1
   - match: 'Failed to create database: {cause}'
     class: database-not-prepared
     object: _APP_DB_SCHEMA
-    meaning: The schema cannot be made.
+    meaning: The schema cannot be created.
     fix: Correct what the rest of the line names; the log of the database service may say more.
     source: appwrite/appwrite app/http.php @0cefd06153
   - match: 'Invalid console database scheme'
     class: setting-invalid
     object: _APP_DB_ADAPTER
     meaning: The type of the database is unknown.
-    fix: Take the value of the example.
+    fix: Use the value from the example configuration.
     source: appwrite/appwrite app/init/registers.php @0cefd06153
+    examples:
+      match:
+        - |
+          appwrite-1  | Invalid console database scheme
+          appwrite-1 exited with code 1
   - match: 'MongoDB connection failed: {cause}'
     class: connection-refused
     object: _APP_DB_HOST
@@ -39,8 +49,12 @@ rules:
     class: setting-missing
     object: _APP_OPENSSL_KEY_V1
     meaning: The doctor command finds the default key.
-    fix: Set a key before the first data; never change it later.
+    fix: Set a key before storing any data; never change it later.
     source: appwrite/appwrite src/Appwrite/Platform/Tasks/Doctor.php @0cefd06153
+    examples:
+      match:
+        - |
+          appwrite-1  | 🔴 Not using a unique secret key for encryption
   - match: 'Database not ready ({}). Retrying connection ({}):'
     role: noise
     meaning: Normal while the database starts.

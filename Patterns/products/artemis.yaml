@@ -8,6 +8,6 @@ rules:
   - match: 'which is beyond the configured <max-disk-usage>'
     class: disk-full
     object: max-disk-usage
-    meaning: The disk is fuller than allowed, so senders are held back.
+    meaning: Disk usage is over the limit, so producers are blocked.
     fix: Free space on the disk, or raise max-disk-usage in broker.xml.
     source: apache/activemq-artemis artemis-server/src/main/java/org/apache/activemq/artemis/core/server/ActiveMQServerLogger.java @6700541d

@@ -4,7 +4,7 @@ rules:
   - match: 'Unable to configure HTTPS endpoint. No server certificate was specified, and the default developer certificate could not be found or is out of date.'
     class: tls
     object: ASPNETCORE_Kestrel__Certificates__Default__Path
-    meaning: https is asked for, but no certificate is in the container.
+    meaning: HTTPS is configured, but the container has no certificate.
     fix: Mount a pfx file and set its path and password. Behind a proxy that handles TLS, use plain http inside (ASPNETCORE_HTTP_PORTS).
     source: dotnet/aspnetcore src/Servers/Kestrel/Core/src/CoreStrings.resx @011a01228b95
   - match: 'The provided key file is missing or invalid.'
@@ -37,7 +37,7 @@ rules:
     source: seen in public reports
   - match: 'A network-related or instance-specific error occurred while establishing a connection to SQL Server'
     class: connection-refused
-    meaning: SQL Server is not found or still starts.
+    meaning: SQL Server cannot be found or is still starting.
     fix: Use the service name of SQL Server with ,1433 in the connection string, and wait for it with a health check.
     source: seen in public reports
   - match: "Access to the path '{path}' is denied"
@@ -51,7 +51,7 @@ rules:
     meaning: Normal on Linux.
   - match: "Storing keys in a directory '{}' that may not be persisted outside of the container."
     role: noise
-    meaning: Logins end with the container; mount the folder to keep them.
+    meaning: Login sessions are lost when the container is removed; mount the folder to keep them.
   - match: 'Failed to determine the https port for redirect.'
     role: noise
     meaning: Only http is served.

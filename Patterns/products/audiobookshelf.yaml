@@ -8,5 +8,10 @@ rules:
     class: path-not-permitted
     object: /config/absdatabase.sqlite
     meaning: The database file cannot be opened.
-    fix: Keep /config on a local disk and give it to the user of the container.
+    fix: Keep /config on a local disk and make the container's user its owner.
     source: advplyr/audiobookshelf server/Database.js @1b46d680
+    examples:
+      match:
+        - |
+          audiobookshelf-1  | [Database] Failed to connect to db SequelizeConnectionError: EACCES: permission denied
+          audiobookshelf-1 exited with code 1

@@ -52,7 +52,7 @@ rules:
     source: authelia/authelia internal/configuration/validator/const.go @23572030
   - match: 'One or more providers had fatal failures performing startup checks'
     class: connection-refused
-    meaning: Database, user file or mail server failed; the error field names them.
+    meaning: The startup check of the database, user file or mail server failed; the error field says which.
     fix: Repair the provider that the line names.
     source: authelia/authelia internal/commands/root.go @23572030
   - match: 'the configured encryption key does not appear to be valid for this database'
@@ -63,7 +63,7 @@ rules:
     source: authelia/authelia internal/storage/errors.go @23572030
   - match: 'access_control: no rules have been specified so the'
     role: noise
-    meaning: A warning; the default counts for all.
+    meaning: A warning; the default policy applies to all requests.
   - match: "session: option 'domain' is deprecated in v4.38.0"
     role: noise
     meaning: The old form still works.

@@ -15,9 +15,13 @@ rules:
   - match: 'PostgreSQL connection failed, retrying... ({cause})'
     class: connection-refused
     object: AUTHENTIK_POSTGRESQL__HOST
-    meaning: The database does not answer yet or refuses; the reason is in brackets.
-    fix: Normal for some seconds; else check host and password.
+    meaning: The database is not responding yet or rejects the connection; the reason is in parentheses.
+    fix: This is normal for a few seconds. If it persists, check the host and password.
     source: goauthentik/authentik lifecycle/wait_for_db.py
+    examples:
+      match:
+        - |
+          authentik-1  | PostgreSQL connection failed, retrying... (connection failed: Connection refused)
   - match: 'password authentication failed for user "{user}"'
     class: wrong-credentials
     object: AUTHENTIK_POSTGRESQL__PASSWORD
@@ -28,6 +32,10 @@ rules:
     class: connection-refused
     object: AUTHENTIK_REDIS__HOST
     meaning: Redis does not answer.
-    fix: Start it; versions from 2025.10 on need none.
+    fix: Start Redis; versions 2025.10 and later do not need it.
     versions: "<2025.10"
     source: seen in public reports
+    examples:
+      match:
+        - |
+          authentik-1  | Redis Connection failed, retrying... (Error 111 connecting to redis:6379. Connection refused.)

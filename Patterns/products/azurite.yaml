@@ -34,5 +34,9 @@ rules:
     class: wrong-credentials
     object: AccountKey
     meaning: A client uses another account name or key.
-    fix: Give the client the account name and key that the storage has; those of Azurite are devstoreaccount1 and its well-known key.
+    fix: Configure the client with the storage account's name and key; Azurite uses devstoreaccount1 and its well-known key.
     source: Azure/Azurite src/blob/errors/StorageErrorFactory.ts @9074bea3
+    examples:
+      match:
+        - |
+          azurite-1  | Server failed to authenticate the request. Make sure the value of the Authorization header is formed correctly including the signature.

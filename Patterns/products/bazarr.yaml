@@ -9,14 +9,24 @@ rules:
     class: path-not-permitted
     object: /config
     meaning: The config folder cannot be written by the user of the container.
-    fix: 'Give the host folder of /config to PUID:PGID.'
+    fix: 'Make PUID:PGID the owner of the host folder mounted at /config.'
     source: morpheus65535/bazarr bazarr/init.py @920853da
+    examples:
+      match:
+        - |
+          bazarr-1  | BAZARR The configuration directory doesn't exist and Bazarr cannot create it (permission issue?).
+          bazarr-1 exited with code 1
   - match: "BAZARR cannot bind to default TCP port (6767) because it's already in use"
     class: port-taken
     object: '6767'
     meaning: Port 6767 is already in use in this network namespace.
-    fix: Give each application of a shared network its own port.
+    fix: Use a different port for each application that shares the network namespace.
     source: morpheus65535/bazarr bazarr/app/server.py @920853da
+    examples:
+      match:
+        - |
+          bazarr-1  | BAZARR cannot bind to default TCP port (6767) because it's already in use
+          bazarr-1 exited with code 1
   - match: "Value for {setting} doesn't pass validation and there's no default value."
     class: setting-invalid
     object: '{setting}'
@@ -53,11 +63,15 @@ rules:
     class: wrong-platform
     object: Python
     meaning: The image has a newer Python than this version supports.
-    fix: Use an image of Bazarr as it is published, without another Python.
+    fix: Use a published Bazarr image without changing its Python version.
     source: morpheus65535/bazarr bazarr.py @920853da
+    examples:
+      match:
+        - |
+          bazarr-1  | Python version greater than 3.12.x is unsupported. Current version is 3.13.1
   - match: 'Error trying to get releases from Github.'
     role: noise
-    meaning: It only looks for updates.
+    meaning: Only the update check is affected.
   - match: 'Error trying to get announcements from Github.'
     role: noise
-    meaning: It only looks for news.
+    meaning: Only the check for announcements is affected.

@@ -30,15 +30,24 @@ rules:
     source: isc-projects/bind9 lib/dns/zone.c @bf74540d
   - match: 'the working directory is not writable'
     class: path-not-permitted
-    meaning: The folder of option directory cannot be written.
-    fix: Give the mounted folder to the user of the image.
+    meaning: The folder set by the directory option is not writable.
+    fix: Make the image's user the owner of the mounted folder.
     source: isc-projects/bind9 bin/named/server.c @bf74540d
+    examples:
+      match:
+        - |
+          bind9-1  | the working directory is not writable
+          bind9-1 exited with code 1
   - match: 'not listening on any interfaces'
     class: setting-invalid
     object: listen-on
     meaning: No address matches the option listen-on, or port 53 is taken.
-    fix: 'Set listen-on { any; }; and free port 53 where network_mode is host.'
+    fix: 'Limit allow-recursion to your own networks first, so that the server is not an open resolver. Then set listen-on { any; }; and free port 53 where network_mode is host.'
     source: isc-projects/bind9 lib/ns/interfacemgr.c @bf74540d
+    examples:
+      match:
+        - |
+          bind9-1  | not listening on any interfaces
   - match: "network unreachable resolving '{}': {}:{}#53"
     role: noise
     meaning: The network has no IPv6; the server asks over IPv4 instead.

@@ -12,13 +12,13 @@ rules:
   - match: 'Unsupported cipher or incorrect key length.'
     class: setting-invalid
     object: APP_KEY
-    meaning: 'The key has a wrong length, often because its beginning base64: was lost.'
+    meaning: 'The key has the wrong length, often because its base64: prefix is missing.'
     fix: Copy the whole key.
     source: laravel/framework src/Illuminate/Encryption/Encrypter.php @bd71b45fbb
   - match: 'The MAC is invalid.'
     class: setting-invalid
     object: APP_KEY
-    meaning: The key is another one than that which encrypted the data.
+    meaning: The key differs from the one that encrypted the data.
     fix: Put back the old APP_KEY.
     source: laravel/framework src/Illuminate/Encryption/Encrypter.php @bd71b45fbb
   - match: "SQLSTATE[HY000] [1045] Access denied for user '{user}'"

@@ -23,8 +23,13 @@ rules:
     class: file-missing
     object: /etc/caddy/Caddyfile
     meaning: The Caddyfile is not where the command looks for it.
-    fix: Mount it at /etc/caddy/Caddyfile, better its folder than the single file.
+    fix: Mount it at /etc/caddy/Caddyfile, preferably by mounting its folder rather than the single file.
     source: caddyserver/caddy cmd/main.go @0cf03d32
+    examples:
+      match:
+        - |
+          caddy-1  | reading config from file: open /etc/caddy/Caddyfile: no such file or directory
+          caddy-1 exited with code 1
   - match: 'module not registered: {module}'
     class: module-missing
     object: '{module}'
@@ -34,8 +39,13 @@ rules:
   - match: 'loading initial config: loading new config: http app module: start: listening on {address}: listen tcp {}: bind: address already in use'
     class: port-taken
     meaning: The port is in use in this network namespace.
-    fix: Stop the other server or leave host networking.
+    fix: Stop the other server or stop using host networking.
     source: caddyserver/caddy caddy.go @0cf03d32
+    examples:
+      match:
+        - |
+          caddy-1  | loading initial config: loading new config: http app module: start: listening on :80: listen tcp :80: bind: address already in use
+          caddy-1 exited with code 1
   - match: 'listen tcp {address}: bind: permission denied'
     class: path-not-permitted
     meaning: The user may not open a port below 1024.
@@ -54,12 +64,12 @@ rules:
     source: caddyserver/caddy caddyconfig/httpcaddyfile/httptype.go @0cf03d32
   - match: 'server block without any key is global configuration, and if used, it must be first'
     class: setting-invalid
-    meaning: A site block lost its name, often because the variable in it is empty.
+    meaning: A site block has no site name, often because the variable used for it is empty.
     fix: Set the variable or write the name.
     source: caddyserver/caddy caddyconfig/httpcaddyfile/httptype.go @0cf03d32
   - match: 'could not get certificate from issuer'
     class: tls
-    meaning: The authority refused or could not reach the server.
+    meaning: The certificate authority rejected the request or could not reach the server.
     fix: Check that the name points here and that port 80 or 443 is open; use tls internal for local names.
     source: caddyserver/certmagic config.go @9f98c96d
   - match: 'dial tcp {address}: connect: connection refused'
@@ -99,10 +109,10 @@ rules:
     meaning: As configured.
   - match: 'installing root certificate (you might be prompted for password)'
     role: noise
-    meaning: Local names; in a container nobody uses that trust store.
+    meaning: This is for local host names; nothing uses that trust store in a container.
   - match: 'http: TLS handshake error from'
     role: noise
-    meaning: A scanner or a client without trust in the certificate.
+    meaning: Caused by a scanner or a client that does not trust the certificate.
   - match: 'failed to sufficiently increase receive buffer size'
     role: noise
     meaning: Only a performance hint.

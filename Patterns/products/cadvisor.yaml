@@ -5,4 +5,4 @@ rules:
     role: ready
   - match: 'Failed to create existing container'
     role: noise
-    meaning: A container ended while it was looked at; also printed for cgroups of the system.
+    meaning: A container exited while it was being inspected; this is also logged for system cgroups.

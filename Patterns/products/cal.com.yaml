@@ -7,19 +7,24 @@ rules:
   - match: 'Please set NEXTAUTH_SECRET'
     class: setting-missing
     object: NEXTAUTH_SECRET
-    meaning: The secret for the logins is missing.
+    meaning: The authentication secret is missing.
     fix: 'Set NEXTAUTH_SECRET to the result of `openssl rand -base64 32`.'
     source: calcom/cal.com apps/web/next.config.js
   - match: 'Please set CALENDSO_ENCRYPTION_KEY'
     class: setting-missing
     object: CALENDSO_ENCRYPTION_KEY
-    meaning: The key for the calendars' passwords is missing.
-    fix: 'Set CALENDSO_ENCRYPTION_KEY to the result of `openssl rand -base64 24` and keep it.'
+    meaning: The encryption key for calendar passwords is missing.
+    fix: 'If the application has data, restore the old CALENDSO_ENCRYPTION_KEY, which decrypts it. For a new installation, set it to the result of `openssl rand -base64 24` and keep it.'
     source: calcom/cal.com apps/web/next.config.js
+    examples:
+      match:
+        - |
+          cal.com-1  | Please set CALENDSO_ENCRYPTION_KEY
+          cal.com-1 exited with code 1
   - match: '[next-auth][error][CLIENT_FETCH_ERROR]'
     class: setting-invalid
     object: NEXTAUTH_URL
-    meaning: The program cannot reach its own login address.
+    meaning: The application cannot reach its own authentication URL.
     fix: 'Set NEXTAUTH_URL to an address that also works inside the container, such as http://localhost:3000/api/auth.'
     source: seen in public reports
   - match: 'nc command is missing!'

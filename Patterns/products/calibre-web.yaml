@@ -13,8 +13,13 @@ rules:
     class: path-not-permitted
     object: /config/app.db
     meaning: The settings file app.db cannot be written or locked, often on a network share.
-    fix: 'Give the host folder of /config to PUID:PGID, and keep it on a local disk.'
+    fix: 'Make PUID:PGID the owner of the host folder mounted at /config, and keep it on a local disk.'
     source: janeczku/calibre-web cps/ub.py @7ec475e1
+    examples:
+      match:
+        - |
+          calibre-web-1  | Settings database is not writeable. Exiting...
+          calibre-web-1 exited with code 1
   - match: 'attempt to write a readonly database'
     class: path-not-permitted
     object: /books/metadata.db
@@ -42,7 +47,7 @@ rules:
   - match: 'The specified paths for the ssl certificate file and/or key file seem to be broken.'
     class: file-missing
     object: certificate
-    meaning: The certificate or key of the settings is not at its path, so it serves plain http.
+    meaning: The certificate or key is not at the configured path, so the server uses plain HTTP.
     fix: Mount both files at the paths that the next lines name.
     source: janeczku/calibre-web cps/server.py @7ec475e1
   - match: 'Calibre-Web: error {cause}'
@@ -53,4 +58,4 @@ rules:
     source: janeczku/calibre-web cps/server.py @7ec475e1
   - match: 'version does not meet the requirements. Should: {}, Found:'
     role: noise
-    meaning: Optional modules have other versions; it runs.
+    meaning: Optional modules do not have the expected versions; the application still runs.

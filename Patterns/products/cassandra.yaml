@@ -11,13 +11,13 @@ rules:
   - match: 'Saved cluster name {old} != configured name {new}'
     class: cluster-membership
     object: CASSANDRA_CLUSTER_NAME
-    meaning: The name changed after the data was made.
+    meaning: The cluster name changed after the data was created.
     fix: Set the old name again.
     source: seen in public reports
   - match: 'Unable to gossip with any peers'
     class: cluster-membership
     object: CASSANDRA_SEEDS
-    meaning: 'A node that is not a seed found none: the seed is still starting, or its name is wrong.'
+    meaning: 'A non-seed node could not find a seed node: the seed is still starting, or its name is wrong.'
     fix: Start the seed first (depends_on with a health check); let a single node be its own seed.
     source: docker-library/cassandra#169
   - match: 'Could not read commit log descriptor in file {file}'
@@ -34,7 +34,7 @@ rules:
     source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
   - match: 'The native library could not be initialized properly.'
     class: wrong-platform
-    meaning: 'The Java native part cannot be loaded: other architecture, or /tmp mounted noexec.'
+    meaning: 'The Java native library cannot be loaded: it is for another architecture, or /tmp is mounted noexec.'
     fix: >-
       Use an image for the host's CPU. If /tmp is mounted with noexec, point -Djna.tmpdir to another folder that only
       Cassandra can write to.
@@ -52,21 +52,31 @@ rules:
     source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
   - match: 'Detected kernel version {version} with affected file system types {types} and direct IO enabled for paths {paths}.'
     class: kernel-setting
-    meaning: That kernel damages data with direct writing on ext4.
-    fix: Update the kernel, or turn direct writing off.
+    meaning: This kernel corrupts data when direct I/O is used on ext4.
+    fix: Update the kernel, or turn direct I/O off.
     versions: ">=5.0"
     source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
+    examples:
+      match:
+        - |
+          cassandra-1  | Detected kernel version 6.1.64 with affected file system types [ext4] and direct IO enabled for paths [/var/lib/cassandra/commitlog].
+          cassandra-1 exited with code 1
   - match: 'Insufficient permissions on directory {path}'
     class: path-not-permitted
     object: '{path}'
-    meaning: The data folder belongs to somebody else.
+    meaning: The data folder is owned by another user.
     fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R cassandra:cassandra /var/lib/cassandra`'
     source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
   - match: 'Detected unreadable sstables {files}'
     class: data-version
     meaning: The data is from a version too old or too new for this one.
-    fix: Go back to the earlier image, run nodetool upgradesstables, then step to the next major version.
+    fix: Back up the data first. Go back to the earlier image, run nodetool upgradesstables, then step to the next major version.
     source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
+    examples:
+      match:
+        - |
+          cassandra-1  | Detected unreadable sstables /var/lib/cassandra/data/shop/orders/shop-orders-ka-1-Data.db
+          cassandra-1 exited with code 1
   - match: 'java.lang.OutOfMemoryError: Java heap space'
     class: out-of-memory
     object: MAX_HEAP_SIZE
@@ -82,7 +92,7 @@ rules:
     meaning: Normal in a container.
   - match: 'Cassandra server running in degraded mode'
     role: noise
-    meaning: Swap or limits are not ideal; it serves.
+    meaning: The swap settings or resource limits are not ideal; Cassandra still handles requests.
   - role: noise
     match:
       - 'Unable to gossip with any peers but continuing anyway since node is in its own seed list'

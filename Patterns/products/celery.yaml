@@ -19,7 +19,7 @@ rules:
   - match: 'Pidfile ({file}) already exists.'
     class: data-locked
     object: '{file}'
-    meaning: The file of a former run is still there.
+    meaning: The PID file from a previous run still exists.
     fix: Start beat with --pidfile= (empty), or do not keep the file on a volume.
     source: celery/celery celery/platforms.py @5dc781f0b
   - match: 'Running a worker with superuser privileges when the'

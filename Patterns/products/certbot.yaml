@@ -7,20 +7,30 @@ rules:
     role: ready
   - match: 'Some challenges have failed.'
     class: tls
-    meaning: The authority could not prove that the name is yours; the lines above tell how it failed.
-    fix: Check DNS, port 80, and that the webroot is the folder that the web server shows.
+    meaning: The certificate authority could not verify that you control the domain; the lines above say why.
+    fix: Check DNS, port 80, and that the webroot is the folder that the web server serves.
     source: certbot/certbot certbot/src/certbot/_internal/auth_handler.py @f769e35e
+    examples:
+      match:
+        - |
+          certbot-1  | Some challenges have failed.
+          certbot-1 exited with code 1
   - match: 'Certbot failed to authenticate some domains (authenticator: {name}). The Certificate Authority reported these problems:'
     class: connection-refused
-    meaning: The list below has name, type and detail, for instance Timeout or 404.
+    meaning: The following lines list the domain, error type and detail, such as Timeout or 404.
     fix: 'Do what the detail in the next lines says: usually the DNS record or port 80.'
     source: certbot/certbot certbot/src/certbot/_internal/auth_handler.py @f769e35e
   - match: 'Could not bind TCP port {port} because it is already in use by another process on this system (such as a web server).'
     class: port-taken
     object: '80'
     meaning: Standalone mode needs port 80.
-    fix: Stop the web server for that time, or use --webroot.
+    fix: Stop the web server while Certbot runs, or use --webroot.
     source: certbot/certbot certbot/src/certbot/_internal/plugins/standalone.py @f769e35e
+    examples:
+      match:
+        - |
+          certbot-1  | Could not bind TCP port 80 because it is already in use by another process on this system (such as a web server).
+          certbot-1 exited with code 1
   - match: 'Another instance of Certbot is already running.'
     class: data-locked
     object: .certbot.lock
@@ -30,7 +40,7 @@ rules:
   - match: 'You must agree in order to register with the ACME server. Do you agree?'
     class: setting-missing
     object: '--agree-tos'
-    meaning: It asks a question that nobody can answer in a container.
+    meaning: Certbot is asking for confirmation, but the container is not interactive.
     fix: Add --agree-tos --non-interactive -m, followed by your email address.
     source: certbot/certbot certbot/src/certbot/_internal/main.py @f769e35e
   - match: 'Either run as root, or set --config-dir, --work-dir, and --logs-dir to writeable paths.'

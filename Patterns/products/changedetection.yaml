@@ -26,9 +26,14 @@ rules:
   - match: "ERROR: JSON DB or Proxy List JSON at '{path}' appears to be corrupt, aborting."
     class: data-damaged
     object: '{path}'
-    meaning: The list of watches or proxies is cut off.
-    fix: Copy the folder, then put back the JSON file from a backup; the next line says where it breaks.
+    meaning: The list of watches or proxies is truncated.
+    fix: Copy the folder, then restore the JSON file from a backup; changes since the backup are lost. The next line says where the file is invalid.
     source: dgtlmoon/changedetection.io changedetectionio/__init__.py @fce24780
+    examples:
+      match:
+        - |
+          changedetection-1  | 2026-01-05 10:00:00.000 | CRITICAL | changedetectionio:main:145 - ERROR: JSON DB or Proxy List JSON at '/datastore/url-watches.json' appears to be corrupt, aborting.
+          changedetection-1 exited with code 1
   - match: "ERROR: Directory path for the datastore '{path}' does not exist, cannot start"
     class: file-missing
     object: '{path}'
@@ -45,17 +50,26 @@ rules:
     class: path-not-permitted
     object: /datastore
     meaning: The data folder cannot be written.
-    fix: Give the mounted folder to the user of the container.
+    fix: Make the container's user the owner of the mounted folder.
     source: dgtlmoon/changedetection.io changedetectionio/store/__init__.py @fce24780
+    examples:
+      match:
+        - |
+          changedetection-1  | Failed to create initial changedetection.json: [Errno 13] Permission denied: '/datastore/changedetection.json'
+          changedetection-1 exited with code 1
   - match: 'Error while trying update_{number}'
     class: data-version
     object: 'update_{number}'
-    meaning: A step of the upgrade of the data failed.
-    fix: Read the error below and copy the data folder. Then use the earlier image with the backup from before this step, if the folder has one.
+    meaning: A data migration step failed.
+    fix: Read the error below and copy the data folder. Then use the earlier image with the backup from before this step, if the folder has one; changes since the backup are lost.
     source: dgtlmoon/changedetection.io changedetectionio/store/updates.py @fce24780
+    examples:
+      match:
+        - |
+          changedetection-1  | Error while trying update_12
   - match: 'Legacy datastore detected at'
     role: noise
-    meaning: It brings old data to the new form and continues.
+    meaning: It migrates old data to the new format and continues.
   - match: 'Applying update_'
     role: noise
     meaning: An ordinary step after an upgrade, logged as critical.

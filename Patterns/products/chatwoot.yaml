@@ -6,7 +6,7 @@ rules:
   - match: 'relation "installation_configs" does not exist'
     class: database-not-prepared
     object: 'db:chatwoot_prepare'
-    meaning: The tables were never made.
+    meaning: The tables were never created.
     fix: 'Check that it points to the right database. Only on an empty one, load the schema once: `docker compose -f {compose-file} run --rm {service} bundle exec rails db:chatwoot_prepare`'
     source: chatwoot/chatwoot#11039; chatwoot/chatwoot lib/tasks/db_enhancements.rake
   - match: "Failed to enable 'vector' extension."

@@ -5,7 +5,7 @@ data:
 rules:
   - match: 'You are using a deprecated configuration of Chroma.'
     class: setting-invalid
-    meaning: Settings of versions before 0.4 are still given.
+    meaning: The configuration still has settings from versions before 0.4.
     fix: Remove old settings such as chroma_db_impl. Back up existing data, and convert it with chroma-migrate.
     source: chroma-core/chroma chromadb/config.py @93652ec0
     examples:
@@ -17,8 +17,12 @@ rules:
     class: protocol-mismatch
     object: /api/v1
     meaning: The client is older than the server.
-    fix: Take the client of the same version.
+    fix: Use the client version that matches the server.
     source: chroma-core/chroma rust/frontend/src/server.rs @93652ec0
+    examples:
+      match:
+        - |
+          chroma-1  | The v1 API is deprecated. Please use /v2 apis
   - match: "Missing required config value '{key}'"
     class: setting-missing
     object: '{key}'
@@ -34,12 +38,17 @@ rules:
   - match: 'Your system has an unsupported version of sqlite3.'
     class: module-missing
     object: sqlite3
-    meaning: The base system is too old; only in custom images.
+    meaning: The base image is too old; this only happens with custom images.
     fix: Use the official image or a newer base.
     source: chroma-core/chroma chromadb/__init__.py @93652ec0
   - match: 'no such column: collections.topic'
     class: data-version
     object: chroma.sqlite3
     meaning: The data and the program are from different versions; client and server too may differ.
-    fix: Use the version that wrote the data; upgrades migrate, going back does not work.
+    fix: Use the version that wrote the data; upgrades migrate it, but downgrades do not work.
     source: seen in public reports
+    examples:
+      match:
+        - |
+          chroma-1  | sqlite3.OperationalError: no such column: collections.topic
+          chroma-1 exited with code 1

@@ -17,14 +17,24 @@ rules:
     class: path-not-permitted
     object: /var/lib/clamav
     meaning: The folder of the signatures cannot be written.
-    fix: Give the mounted folder to the user clamav of the image.
+    fix: Make the image's clamav user the owner of the mounted folder.
     source: Cisco-Talos/clamav libfreshclam/libfreshclam.c @67a02aa2
+    examples:
+      match:
+        - |
+          clamav-1  | Failed to create a new freshclam.dat!
+          clamav-1 exited with code 1
   - match: 'Hint: The database directory must be writable for UID {uid} or GID {gid}'
     class: path-not-permitted
     object: /var/lib/clamav
     meaning: The folder of the signatures cannot be written.
-    fix: Give /var/lib/clamav to the user that the container runs as.
+    fix: Change the owner of /var/lib/clamav to the user that the container runs as.
     source: Cisco-Talos/clamav freshclam/freshclam.c @67a02aa2
+    examples:
+      match:
+        - |
+          clamav-1  | Hint: The database directory must be writable for UID 100 or GID 101
+          clamav-1 exited with code 1
   - match: 'Please define server type (local and/or TCP).'
     class: setting-missing
     object: clamd.conf

@@ -24,9 +24,14 @@ rules:
     source: cloudflare/cloudflared config/configuration.go @d1df7985
   - match: 'tunnel credentials file not found'
     class: file-missing
-    meaning: The key file of a tunnel run by configuration is missing.
-    fix: Mount it and give credentials-file.
+    meaning: The credentials file is missing for a tunnel that is run from a configuration file.
+    fix: Mount it and set credentials-file.
     source: cloudflare/cloudflared cmd/cloudflared/tunnel/credential_finder.go @d1df7985
+    examples:
+      match:
+        - |
+          cloudflared-1  | tunnel credentials file not found
+          cloudflared-1 exited with code 1
   - match: 'Unable to reach the origin service. The service may be down or it may not be responding to traffic from cloudflared'
     class: connection-refused
     meaning: The upstream service does not answer; visitors see 502.
@@ -36,7 +41,7 @@ rules:
   - match: 'failed to dial to edge with quic:'
     class: peer-unreachable
     object: quic
-    meaning: UDP to port 7844 does not get out.
+    meaning: Outbound UDP traffic to port 7844 is blocked.
     fix: Open it, or set TUNNEL_TRANSPORT_PROTOCOL=http2.
     source: cloudflare/cloudflared connection/errors.go @d1df7985
   - match: 'failed to resolve any edge address'
@@ -49,11 +54,16 @@ rules:
     class: setting-missing
     object: ingress
     meaning: The list of services lacks the final catch-all rule.
-    fix: 'Add - service: http_status:404 as the last.'
+    fix: 'Add - service: http_status:404 as the last rule.'
     source: cloudflare/cloudflared ingress/ingress.go @d1df7985
+    examples:
+      match:
+        - |
+          cloudflared-1  | The last ingress rule must match all URLs (i.e. it should not have a hostname or path filter)
+          cloudflared-1 exited with code 1
   - match: 'ICMP proxy feature is disabled'
     role: noise
-    meaning: Ping through the tunnel is off; nothing else.
+    meaning: Ping through the tunnel is unavailable; nothing else is affected.
   - match: 'Unregistered tunnel connection'
     role: noise
     meaning: One of four connections was renewed.
@@ -62,4 +72,4 @@ rules:
     meaning: Only a performance hint.
   - match: 'Retrying connection in up to'
     role: noise
-    meaning: One of four connections is made again.
+    meaning: One of the four connections is being re-established.

@@ -21,8 +21,13 @@ rules:
     class: data-version
     object: '{old}'
     meaning: Too many major versions were skipped.
-    fix: Start the versions in between one after the other.
+    fix: Back up the data first. Start the versions in between one after the other.
     source: cockroachdb/cockroach
+    examples:
+      match:
+        - |
+          cockroachdb-1  | store /cockroach/cockroach-data, last used with cockroach version v22.2, is too old for running version v24.1 (which requires data from v23.2 or later)
+          cockroachdb-1 exited with code 1
   - match: 'cannot load certificates.'
     class: tls
     object: certs

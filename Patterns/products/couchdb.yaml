@@ -20,19 +20,24 @@ rules:
     class: setting-missing
     object: '[admins]'
     meaning: CouchDB finds no administrator, for instance because an empty mount hides local.d.
-    fix: Give the two variables, or an [admins] section in a mounted .ini file.
+    fix: Set the two administrator variables, or add an [admins] section to a mounted .ini file.
     versions: ">=3.0"
     source: apache/couchdb src/couch/src/couch_sup.erl @a6778e5d
+    examples:
+      match:
+        - |
+          couchdb-1  | No Admin Account Found, aborting startup.
+          couchdb-1 exited with code 1
   - match: 'Monster detected ohno!, aborting startup.'
     class: setting-invalid
     object: COUCHDB_ERLANG_COOKIE
-    meaning: The shared secret between nodes is still the default word.
+    meaning: The secret shared between nodes still has its default value.
     fix: Set COUCHDB_ERLANG_COOKIE to a random value, the same on all nodes.
     source: apache/couchdb src/couch/src/couch_sup.erl @a6778e5d
   - match: 'because the _users database does not exist. Create the database to silence this notice.'
     class: database-not-prepared
     object: _users
-    meaning: The system databases were never made; the server works but the log fills and logins of users fail.
+    meaning: The system databases were never created; the server works, but the log fills up and user logins fail.
     fix: 'Finish the setup once: create _users and _replicator (PUT), or set [couchdb] single_node=true.'
     source: apache/couchdb src/chttpd/src/chttpd_auth_cache.erl @a6778e5d
   - match: 'Failure to start Mochiweb: {cause}'
@@ -52,11 +57,15 @@ rules:
   - match: 'Name or password is incorrect.'
     class: wrong-credentials
     meaning: The client's login is wrong.
-    fix: A changed COUCHDB_PASSWORD does not replace an admin that a kept local.d already has.
+    fix: Changing COUCHDB_PASSWORD does not replace an admin that already exists in a persisted local.d.
     source: apache/couchdb src/couch/src/couch_httpd_auth.erl @a6778e5d
+    examples:
+      match:
+        - |
+          couchdb-1  | Name or password is incorrect.
   - match: 'contents do not match COUCHDB_ERLANG_COOKIE'
     role: noise
-    meaning: The file of the first start wins.
+    meaning: The file written on the first start takes precedence.
   - match: 'creating missing database: _'
     role: noise
-    meaning: Single-node setup makes its system databases.
+    meaning: Single-node setup is creating its system databases.

@@ -17,9 +17,14 @@ rules:
   - match: 'no datasource enabled'
     class: setting-missing
     object: acquis.yaml
-    meaning: No log is named that it should read.
-    fix: Mount a file acquis.yaml that names the logs to /etc/crowdsec/acquis.yaml.
+    meaning: No log source is configured.
+    fix: Mount an acquis.yaml file that lists the logs at /etc/crowdsec/acquis.yaml.
     source: crowdsecurity/crowdsec cmd/crowdsec/main.go @a88b497b
+    examples:
+      match:
+        - |
+          crowdsec-1  | no datasource enabled
+          crowdsec-1 exited with code 1
   - match: 'unable to create database client{cause}'
     class: connection-refused
     object: db_config

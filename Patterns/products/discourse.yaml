@@ -22,8 +22,13 @@ rules:
     class: engine
     object: storage driver
     meaning: The storage driver can break the installation.
-    fix: Use overlay2.
+    fix: 'Save the images and container files that you need first: changing the storage driver hides all existing images and containers on this host. Then switch Docker to overlay2.'
     source: discourse/discourse_docker launcher @e071c2c
+    examples:
+      match:
+        - |
+          discourse-1  | Your Docker installation is not using a supported storage driver.
+          discourse-1 exited with code 1
   - match: 'Kernel version {version} not supported, please upgrade to at least {needed}'
     class: engine
     object: '{version}'

@@ -29,9 +29,14 @@ rules:
     source: django/django django/core/management/commands/runserver.py @00cb80fdaf19
   - match: "You don't have permission to access that port."
     class: path-not-permitted
-    meaning: A port below 1024 was asked for without root.
-    fix: Use 8000 inside and publish another port.
+    meaning: Binding to a port below 1024 was attempted without root privileges.
+    fix: Use port 8000 inside the container and publish it on another port.
     source: django/django django/core/management/commands/runserver.py @00cb80fdaf19
+    examples:
+      match:
+        - |
+          django-1  | Error: You don't have permission to access that port.
+          django-1 exited with code 1
   - match: 'could not translate host name "{host}" to address'
     class: name-not-resolved
     object: '{host}'
@@ -41,26 +46,26 @@ rules:
   - match: 'connection to server at "{host}" ({address}), port {port} failed: Connection refused'
     class: connection-refused
     object: '{host}:{port}'
-    meaning: 'The database does not listen there: it still starts, or the host is wrong.'
+    meaning: 'The database is not listening at that address: it is still starting, or the host is wrong.'
     usual-fix: true
     fix: 'Use the service name as HOST, never localhost, and wait with depends_on: condition: service_healthy.'
     source: postgres/postgres src/interfaces/libpq
   - match: 'django.db.utils.ProgrammingError: relation "{table}" does not exist'
     class: database-not-prepared
     object: '{table}'
-    meaning: The tables were not made yet.
+    meaning: The tables have not been created yet.
     fix: 'Check that DATABASES names the right database and back it up, then run the migrations: `docker compose -f {compose-file} exec {service} python manage.py migrate`'
     source: seen in public reports
   - match: 'Origin checking failed - {origin} does not match any trusted origins'
     class: refused-by-policy
     object: CSRF_TRUSTED_ORIGINS
-    meaning: A form behind a proxy with https is refused.
+    meaning: A form submitted through an HTTPS proxy was rejected.
     fix: If {origin} is your own site, add it with its scheme to CSRF_TRUSTED_ORIGINS.
     source: seen in public reports
   - match: 'django.db.utils.OperationalError: no such table: {table}'
     class: database-not-prepared
     object: '{table}'
-    meaning: The tables were not made yet, or the SQLite file is a new one.
+    meaning: The tables have not been created yet, or the SQLite file is new.
     fix: 'If it had data before, mount the SQLite file that holds them. For a new database, run the migrations: `docker compose -f {compose-file} exec {service} python manage.py migrate`'
     source: seen in public reports
   - match: '"GET /favicon.ico HTTP/1.1" 404'

@@ -1,4 +1,5 @@
 product: docker-dind
+title: Docker-in-Docker
 images: [docker]
 data:
   - {path: /var/lib/docker}
@@ -8,7 +9,7 @@ rules:
   - match: 'attempting to run rootless dockerd but'
     class: kernel-setting
     object: dind-rootless
-    meaning: The machine does not allow Docker without root.
+    meaning: The host does not allow rootless Docker.
     fix: Do what the line says on the host, or use the tag dind instead of dind-rootless.
     source: docker-library/docker dockerd-entrypoint.sh @3289af88
   - match: 'mount: permission denied (are you root?)'
@@ -27,7 +28,7 @@ rules:
   - match: 'failed to start daemon, ensure docker is not running or delete /var/run/docker.pid'
     class: data-locked
     object: /var/run/docker.pid
-    meaning: An old file says that Docker already runs.
+    meaning: A stale PID file indicates that Docker is already running.
     fix: "Start dockerd through the image's dockerd-entrypoint.sh, which removes the old file, or recreate the container: `docker compose -f {compose-file} up -d --no-deps --force-recreate {service}`"
     source: seen in public reports
   - match: 'Could not mount /sys/kernel/security'

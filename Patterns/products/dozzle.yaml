@@ -34,9 +34,14 @@ rules:
   - match: 'sha256 passwords are no longer supported. Please use bcrypt.'
     class: setting-invalid
     object: users.yml
-    meaning: The passwords are in an old form.
-    fix: Regenerate users.yml with the command generate of Dozzle.
+    meaning: The passwords use an old hash format.
+    fix: Regenerate users.yml with Dozzle's generate command.
     source: amir20/dozzle internal/auth/users.go @ca4cab8c
+    examples:
+      match:
+        - |
+          dozzle-1  | sha256 passwords are no longer supported. Please use bcrypt.
+          dozzle-1 exited with code 1
   - match: 'Invalid auth provider'
     class: setting-invalid
     meaning: The value is not known.
@@ -46,8 +51,13 @@ rules:
     class: setting-invalid
     object: DOZZLE_REMOTE_HOST
     meaning: The address of another Docker host has the wrong form.
-    fix: 'Write tcp://HOST:2375, several with commas.'
+    fix: 'Protect the remote Docker port with TLS client certificates first: without them, anyone who can reach it controls that host. Use the format tcp://HOST:PORT, and separate multiple hosts with commas.'
     source: amir20/dozzle internal/support/cli/clients.go @ca4cab8c
+    examples:
+      match:
+        - |
+          dozzle-1  | Could not parse remote host
+          dozzle-1 exited with code 1
   - match: 'Failed to load custom dozzle certificate and key. Stopping...'
     class: tls
     object: DOZZLE_CERT, DOZZLE_KEY

@@ -14,7 +14,7 @@ rules:
   - match: 'max virtual memory areas vm.max_map_count [{}] is too low, increase to at least [262144]'
     class: kernel-setting
     object: vm.max_map_count
-    meaning: The kernel of the machine allows a process too few memory maps.
+    meaning: The host kernel's limit on memory maps per process is too low.
     fix: 'Run on the machine: `sudo sysctl -w vm.max_map_count=262144`, and write vm.max_map_count=262144 into /etc/sysctl.conf so that it stays after a restart.'
     source: elastic/elasticsearch server/src/main/java/org/elasticsearch/bootstrap/BootstrapChecks.java @04ea8717
   - match: 'Elasticsearch died while starting up, with exit code 137'
@@ -27,7 +27,7 @@ rules:
   - match: 'max file descriptors [{}] for elasticsearch process is too low, increase to at least [{}]'
     class: kernel-setting
     object: nofile
-    meaning: The container may open too few files.
+    meaning: The container's open file limit is too low.
     fix: 'Add ulimits: nofile: 65535 (soft and hard) to the service.'
     source: elastic/elasticsearch server/src/main/java/org/elasticsearch/bootstrap/BootstrapChecks.java @04ea8717
   - match: ']: initial heap size [{}] not equal to maximum heap size'
@@ -46,7 +46,7 @@ rules:
     class: kernel-setting
     any-program: true
     object: memlock
-    meaning: bootstrap.memory_lock=true needs a right that the container lacks.
+    meaning: bootstrap.memory_lock=true needs a permission that the container lacks.
     fix: 'Add ulimits: memlock: -1 (soft and hard), or drop the setting.'
     source: elastic/elasticsearch server/src/main/java/org/elasticsearch/bootstrap/BootstrapChecks.java @04ea8717
   - match: 'failed to obtain node locks, tried [{path}]; maybe these locations are not writable or multiple nodes were started on the same data path?'
@@ -58,22 +58,37 @@ rules:
   - match: 'cannot upgrade a node from version [{from}] directly to version [{to}], upgrade to version [{between}] first.'
     class: data-version
     object: '{from} to {to}'
-    meaning: The step between major versions is too big.
-    fix: Start the version that is named once, then the new one; deleting the volume loses all indices.
+    meaning: The major versions are too far apart for a direct upgrade.
+    fix: Back up the data first. Start the version that is named once, then the new one; deleting the volume loses all indices.
     source: telekom-security/tpotce#1253
+    examples:
+      match:
+        - |
+          elasticsearch-1  | cannot upgrade a node from version [7.10.2] directly to version [8.13.0], upgrade to version [7.17.0] first.
+          elasticsearch-1 exited with code 1
   - match: 'but the minimum compatible version is [{min}]. It should be re'
     class: data-version
     object: '{min}'
     meaning: An index is two major versions old.
-    fix: Go back to the version that ran before and reindex that index there; deleting it loses its documents.
+    fix: Back up the data first. Go back to the version that ran before and reindex that index there; deleting it loses its documents.
     source: zammad/zammad-docker-compose#127
+    examples:
+      match:
+        - |
+          elasticsearch-1  | The index [orders] was created with version [6.8.23] but the minimum compatible version is [7.0.0]. It should be re-indexed in Elasticsearch 7.x before upgrading to 8.13.0.
+          elasticsearch-1 exited with code 1
   - match: 'must be marked as read-only using the setting'
     class: data-version
     object: index.blocks.write
-    meaning: 9.x only takes indices of 7.x when they are read-only.
-    fix: Go back to the last 8.x, run the upgrade assistant or set the block, then upgrade.
+    meaning: 9.x accepts indices from 7.x only if they are read-only.
+    fix: Back up the data first. Go back to the last 8.x, run the upgrade assistant or set the block, then upgrade.
     versions: ">=9"
     source: zammad/zammad-docker-compose#560
+    examples:
+      match:
+        - |
+          elasticsearch-1  | The index [orders] created in version [7.17.0] must be marked as read-only using the setting [index.blocks.write] set to [true] before upgrading to 9.0.0.
+          elasticsearch-1 exited with code 1
   - match: 'flood stage disk watermark [95%] exceeded on [{node}][{name}][{path}] free: {}, all indices on this node will be marked read-only'
     class: disk-full
     object: '{node}'
@@ -101,7 +116,7 @@ rules:
   - match: 'java.lang.OutOfMemoryError: Java heap space'
     class: out-of-memory
     object: ES_JAVA_OPTS
-    meaning: The heap is too small for the work.
+    meaning: The heap is too small for the workload.
     usual-fix: true
     fix: Raise -Xms and -Xmx in ES_JAVA_OPTS, at most to half of the memory limit.
     source: seen in public reports
@@ -113,16 +128,16 @@ rules:
     meaning: Normal on a node that belongs to a cluster.
   - match: 'Elasticsearch built-in security features are not enabled'
     role: noise
-    meaning: A hint; it runs without login.
+    meaning: A notice; the server runs without authentication.
   - match: 'Unable to lock JVM Memory: error=12, reason=Cannot allocate memory'
     role: noise
-    meaning: The limit memlock is too low, and memory is not short. If that stops the node, a bootstrap check says so.
+    meaning: The memlock limit is too low; this is not a memory shortage. If it stops the node, a bootstrap check reports it.
   - match: 'unable to install syscall filter'
     role: noise
     meaning: Normal in some containers; it runs.
   - match: 'received plaintext http traffic on an https channel, closing connection'
     role: noise
-    meaning: One client used http, and this server wants https. If it is yours, write https:// in its address.
+    meaning: A client used HTTP, but this server requires HTTPS. If it is your client, use https:// in its URL.
   - match: 'can not run elasticsearch as root'
     class: start-command-broken
     meaning: Elasticsearch refuses to run as root.
@@ -258,7 +273,7 @@ rules:
       - match: 'master not discovered yet'
         class: cluster-membership
         object: discovery.seed_hosts
-        meaning: The node does not find enough others to choose a master.
+        meaning: The node cannot find enough other nodes to elect a master.
         fix: Start the other master nodes, and check cluster.name and discovery.seed_hosts. Only for a new cluster, set cluster.initial_master_nodes, or discovery.type=single-node for one node.
         source: seen in public reports
     source: 'elastic/elasticsearch server'

@@ -20,13 +20,13 @@ rules:
   - match: 'EMQX_NODE__COOKIE is different from the cookie used by {node}'
     class: wrong-credentials
     object: EMQX_NODE__COOKIE
-    meaning: A command uses another shared secret than the running server.
+    meaning: A command uses a different shared secret from the running server.
     fix: Use the same EMQX_NODE__COOKIE on all sides.
     source: emqx/emqx bin/emqx @50e04386
   - match: "Cannot continue with default cookie and EMQX_SECURITY_PROFILE set to '{profile}'."
     class: setting-invalid
     object: EMQX_SECURITY_PROFILE
-    meaning: The hardened profile wants a custom secret.
+    meaning: The hardened profile requires a custom secret.
     fix: Set EMQX_NODE__COOKIE.
     source: emqx/emqx bin/emqx @50e04386
   - match: "Invalid node name, should be of format '^[0-9A-Za-z_-]+$'."

@@ -8,9 +8,14 @@ rules:
   - match: 'could not find sites/common_site_config.json with required keys'
     class: not-ready-yet
     object: configurator
-    meaning: The container configurator has not yet written the common settings.
-    fix: Look at the log of configurator; it needs the names of database and Redis.
+    meaning: The configurator container has not written the common settings yet.
+    fix: Check the configurator log; it needs the host names of the database and Redis.
     source: frappe/frappe_docker pwd.yml @4b9d3566
+    examples:
+      match:
+        - |
+          erpnext-1  | could not find sites/common_site_config.json with required keys
+          erpnext-1 exited with code 1
   - class: file-missing
     match:
       - 'IncorrectSitePath: 404 Not Found: {site} does not exist'

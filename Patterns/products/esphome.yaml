@@ -9,7 +9,7 @@ rules:
   - match: 'check_origin {origin}, domain is not trusted'
     class: refused-by-policy
     object: ESPHOME_TRUSTED_DOMAINS
-    meaning: The page is opened under a name that is not trusted, so its live parts fail.
+    meaning: The page was opened with an untrusted host name, so its live updates fail.
     fix: If {origin} is your own address, add its host name, without scheme and port, to ESPHOME_TRUSTED_DOMAINS.
     source: esphome/esphome esphome/dashboard/web_server.py @33fdbbe30c
   - match: 'Error reading file {path}: {cause}'
@@ -27,9 +27,14 @@ rules:
   - match: 'Error creating directories {path}: {cause}'
     class: path-not-permitted
     object: '{path}'
-    meaning: The cache or build folder cannot be made.
-    fix: Give the mounted folder to the container's user.
+    meaning: The cache or build folder cannot be created.
+    fix: Make the container's user the owner of the mounted folder.
     source: esphome/esphome esphome/helpers.py @33fdbbe30c; docker/Dockerfile
+    examples:
+      match:
+        - |
+          esphome-1  | Error creating directories /config/.esphome: [Errno 13] Permission denied: '/config/.esphome'
+          esphome-1 exited with code 1
   - match: 'Error resolving IP address:'
     class: name-not-resolved
     meaning: The device's .local name is not found from a bridge network.

@@ -11,14 +11,14 @@ rules:
     class: disk-full
     any-program: true
     object: '--quota-backend-bytes'
-    meaning: The store reached its own limit and takes no more writes.
+    meaning: The database reached its storage quota and no longer accepts writes.
     fix: Raise --quota-backend-bytes, or compact (which drops old revisions) and defragment. In both cases, then run `docker compose -f {compose-file} exec {service} etcdctl alarm disarm`
     source: etcd-io/etcd api/v3rpc/rpctypes/error.go @c34dc7ee
   - match: 'request cluster ID mismatch'
     class: cluster-membership
     any-program: true
     object: cluster ID
-    meaning: Two members belong to different clusters. Healthy members log this too, when the odd one calls them.
+    meaning: Two members belong to different clusters. Healthy members also log this when the mismatched member contacts them.
     fix: Compare the cluster ID of all members (etcdctl endpoint status -w json) and save a snapshot of the cluster that holds your data. Replace only the member whose ID differs from that one.
     source: etcd-io/etcd server/etcdserver/api/rafthttp/http.go @c34dc7ee
   - match: 'missing from --initial-advertise-peer-urls'

@@ -11,8 +11,13 @@ rules:
     class: setting-invalid
     object: '{file}'
     meaning: The settings file is not valid JSON.
-    fix: Correct the place that it names, usually a comma or a quote.
+    fix: Correct the error at the reported position, usually a comma or a quote.
     source: ether/etherpad-lite src/node/utils/Settings.ts @b827f5b3
+    examples:
+      match:
+        - |
+          etherpad-1  | There was an error processing your settings file from /opt/etherpad-lite/settings.json: Unexpected end of JSON input
+          etherpad-1 exited with code 1
   - match: "EACCES: permission denied, open '/opt/etherpad-lite/{file}'"
     class: path-not-permitted
     object: '/opt/etherpad-lite/{file}'

@@ -1,4 +1,5 @@
 product: fastapi-uvicorn
+title: FastAPI or Uvicorn
 images: [python, tiangolo/uvicorn-gunicorn-fastapi]
 rules:
   - role: ready
@@ -30,15 +31,20 @@ rules:
   - match: 'Child process [{pid}] died'
     class: out-of-memory
     object: '{pid}'
-    meaning: A worker ended unexpectedly, often for memory.
+    meaning: A worker exited unexpectedly, often because it ran out of memory.
     fix: Raise mem_limit or use fewer workers.
     source: encode/uvicorn uvicorn/supervisors/multiprocess.py @e6c7ce79
   - match: "You must pass the application as an import string to enable 'reload' or 'workers'."
     class: setting-invalid
     object: workers
-    meaning: Workers were asked for in code that hands over the object itself.
-    fix: Pass the text main:app.
+    meaning: The code enables workers but passes the application object instead of an import string.
+    fix: Pass the import string main:app.
     source: encode/uvicorn uvicorn/main.py @e6c7ce79
+    examples:
+      match:
+        - |
+          fastapi-uvicorn-1  | You must pass the application as an import string to enable 'reload' or 'workers'.
+          fastapi-uvicorn-1 exited with code 1
   - match: 'Path does not exist {path}'
     class: file-missing
     object: '{path}'
@@ -48,7 +54,7 @@ rules:
   - match: 'Could not find a default file to run, please provide an explicit path'
     class: file-missing
     object: main.py
-    meaning: No file with a usual name is in the folder.
+    meaning: The folder contains no file with one of the default names.
     fix: Name the file in the command.
     source: fastapi/fastapi-cli src/fastapi_cli/discover.py @b4411ec
   - match: '[Errno 98] error while attempting to bind on address {address}: address already in use'

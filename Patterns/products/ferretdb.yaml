@@ -7,8 +7,13 @@ rules:
     class: module-missing
     object: documentdb
     meaning: The PostgreSQL has no DocumentDB extension, which version 2 needs.
-    fix: Use the image ghcr.io/ferretdb/postgres-documentdb of the same release as the database.
+    fix: For the database, use the matching release of the image ghcr.io/ferretdb/postgres-documentdb.
     source: FerretDB/FerretDB internal/documentdb/pool_new.go @97706605
+    examples:
+      match:
+        - |
+          ferretdb-1  | ERROR: schema "documentdb_api" does not exist (please check DocumentDB installation)
+          ferretdb-1 exited with code 1
   - match: 'Failed to construct DocumentDB handler'
     class: connection-refused
     object: FERRETDB_POSTGRESQL_URL
@@ -30,12 +35,12 @@ rules:
   - match: 'Unexpected DocumentDB version'
     class: data-version
     object: documentdb
-    meaning: Database and FerretDB are of different releases.
+    meaning: The database and FerretDB are from different releases.
     fix: Back up the data, then use images of the same release.
     source: FerretDB/FerretDB internal/documentdb/pool_new.go @97706605
   - match: 'Authentication is disabled; the server will accept any connection'
     role: noise
-    meaning: A security hint; it runs.
+    meaning: A security notice; the service still runs.
   - match: 'This is a development build; the performance will be affected'
     role: noise
     meaning: It works, more slowly.

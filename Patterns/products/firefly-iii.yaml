@@ -7,8 +7,12 @@ rules:
     class: setting-invalid
     object: APP_KEY
     meaning: APP_KEY has the wrong length.
-    fix: 'If it has data, put back the old APP_KEY, which decrypts them. For a new installation, set it to exactly 32 characters: `head /dev/urandom | LC_ALL=C tr -dc A-Za-z0-9 | head -c 32`'
+    fix: 'If the application has data, restore the old APP_KEY, which decrypts it. For a new installation, set it to exactly 32 characters: `head /dev/urandom | LC_ALL=C tr -dc A-Za-z0-9 | head -c 32`'
     source: laravel/framework
+    examples:
+      match:
+        - |
+          firefly-iii-1  | Unsupported cipher or incorrect key length
   - match: 'SQLSTATE[HY000] [2002]'
     class: connection-refused
     object: DB_HOST

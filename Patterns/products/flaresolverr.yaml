@@ -4,7 +4,7 @@ rules:
   - match: 'Error solving the challenge. Timeout after {seconds} seconds.'
     class: peer-unreachable
     object: maxTimeout
-    meaning: The site's check was not passed in time.
+    meaning: The site's challenge was not solved in time.
     fix: Update the image, raise maxTimeout in the client, and see whether a browser on this connection passes it.
     source: FlareSolverr/FlareSolverr src/flaresolverr_service.py @0f05ed8f
   - match: 'Cloudflare has blocked this request. Probably your IP is banned for this site'

@@ -1,4 +1,5 @@
 product: flask-gunicorn
+title: Flask or Gunicorn
 images: [python, tiangolo/meinheld-gunicorn-flask]
 rules:
   - role: ready
@@ -16,7 +17,7 @@ rules:
     class: out-of-memory
     any-program: true
     object: '{pid}'
-    meaning: The kernel or someone killed a worker, usually for memory.
+    meaning: The kernel or a user killed a worker, usually because memory ran out.
     fix: Raise mem_limit, or use fewer workers.
     source: benoitc/gunicorn gunicorn/arbiter.py @65ac1a3a
   - match: 'WORKER TIMEOUT (pid:'
@@ -41,7 +42,7 @@ rules:
   - match: 'No application module specified.'
     class: start-command-broken
     object: command
-    meaning: Gunicorn got no application.
+    meaning: No application was specified for Gunicorn.
     fix: Give module:variable in the command.
     source: benoitc/gunicorn gunicorn/app/wsgiapp.py @65ac1a3a
   - match: "Could not import '{module}'."
@@ -67,4 +68,4 @@ rules:
     meaning: True but harmless in a test stack.
   - match: 'Worker exiting (pid:'
     role: noise
-    meaning: Normal at a stop.
+    meaning: Normal during shutdown.

@@ -13,9 +13,14 @@ rules:
     source: fluent/fluent-bit src/flb_config_map.c @d55459d4
   - match: 'configuration file contains errors'
     class: setting-invalid
-    meaning: The file is refused; lines above name the place.
-    fix: Correct it; YAML and the old form must have the right ending.
+    meaning: The configuration file is invalid; the lines above give the location.
+    fix: Correct it; the file extension must match the format (YAML or classic).
     source: fluent/fluent-bit src/flb_utils.c @d55459d4
+    examples:
+      match:
+        - |
+          fluent-bit-1  | [error] configuration file contains errors, aborting.
+          fluent-bit-1 exited with code 1
   - match: "invalid output plugin '{name}'"
     class: module-missing
     meaning: The plugin does not exist in this build.
@@ -24,7 +29,7 @@ rules:
   - match: 'cannot open database {file}'
     class: path-not-permitted
     object: '{file}'
-    meaning: The file for reading positions cannot be made.
+    meaning: The database file that stores read offsets cannot be created.
     fix: Mount a folder that can be written.
     source: fluent/fluent-bit src/flb_sqldb.c @d55459d4; fluent/fluent-bit-docs pipeline/inputs/tail.md @f92ae080
   - match: 'could not bind address {address}:{port}'
@@ -40,6 +45,6 @@ rules:
     source: fluent/fluent-bit plugins/out_forward/forward.c @d55459d4
   - match: "chunk '{}' cannot be retried: task_id={}, input={in} > output={out}"
     class: setting-invalid
-    meaning: Data is thrown away after the last try.
+    meaning: Data is discarded after the last retry.
     fix: Repair the target; raise Retry_Limit.
     source: fluent/fluent-bit src/flb_engine.c @d55459d4

@@ -10,20 +10,30 @@ rules:
   - match: 'Found non-empty schema(s) {schemas} but no schema history table.'
     class: data-version
     object: '{schemas}'
-    meaning: The database has tables that Flyway did not make.
-    fix: Check that this is the right database. Then set baselineOnMigrate to true once; migrations up to baselineVersion are skipped.
+    meaning: The database has tables that Flyway did not create.
+    fix: Check that this is the right database, and back it up. Then set baselineOnMigrate to true once; migrations up to baselineVersion are skipped.
     source: flyway/flyway flyway-core/src/main/java/org/flywaydb/core/Flyway.java @flyway-13.0.0
+    examples:
+      match:
+        - |
+          flyway-1  | Found non-empty schema(s) "public" but no schema history table.
+          flyway-1 exited with code 1
   - match: 'Validate failed:'
     class: data-version
-    meaning: Files and history differ; the next lines say which.
+    meaning: The migration files do not match the schema history; the next lines say which ones.
     fix: Restore the old migration files and put the change into a new one; repair only rewrites the history and runs nothing.
     source: flyway/flyway flyway-core/src/main/java/org/flywaydb/core/api/exception/FlywayValidateException.java @flyway-13.0.0
   - match: 'Detected failed migration to version {version}'
     class: data-version
     object: '{version}'
     meaning: An earlier run was interrupted.
-    fix: Undo by hand what it left, run flyway repair, then migrate.
+    fix: Back up the database first. Manually roll back the migration's partial changes, run flyway repair, then migrate.
     source: flyway/flyway flyway-core/src/main/java/org/flywaydb/core/internal/info/MigrationInfoImpl.java @flyway-13.0.0
+    examples:
+      match:
+        - |
+          flyway-1  | Detected failed migration to version 3 (add orders)
+          flyway-1 exited with code 1
   - match: 'Detected applied migration not resolved locally: {version}'
     class: file-missing
     object: '{version}'

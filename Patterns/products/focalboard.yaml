@@ -18,8 +18,13 @@ rules:
   - match: 'connectDatabase failed'
     class: setting-invalid
     meaning: The address of the database cannot be used.
-    fix: Check the kind and the address of the database in the settings.
+    fix: Check the database type and address in the settings.
     source: mattermost-community/focalboard server/server/server.go @de5e5cc4
+    examples:
+      match:
+        - |
+          focalboard-1  | error connectDatabase failed error="sql: unknown driver postgresql"
+          focalboard-1 exited with code 1
   - match: 'Invalid ServerRoot setting'
     class: setting-invalid
     object: serverRoot
@@ -29,6 +34,6 @@ rules:
   - match: 'The FOCALBOARD_SINGLE_USER_TOKEN environment variable must be set for single user mode'
     class: setting-missing
     object: FOCALBOARD_SINGLE_USER_TOKEN
-    meaning: The mode for one user needs a token.
+    meaning: Single-user mode requires a token.
     fix: Set it, or start without -single-user.
     source: mattermost-community/focalboard server/main/main.go @de5e5cc4

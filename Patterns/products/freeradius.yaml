@@ -8,7 +8,7 @@ rules:
   - match: 'Ignoring request to {listener} from unknown client {address} port {}'
     class: refused-by-policy
     object: '{address}'
-    meaning: The device that asks is not in the list of clients.
+    meaning: The device that sent the request is not in the list of clients.
     fix: If {address} is your own device, add it with its secret to clients.conf.
     source: FreeRADIUS/freeradius-server src/main/listen.c @v3.2.x
   - match: '(Shared secret is incorrect.)'
@@ -20,7 +20,7 @@ rules:
   - match: 'is globally writable.{}Refusing to start due to insecure configuration'
     class: path-not-permitted
     object: /etc/raddb
-    meaning: Everybody may write the configuration, which it does not accept.
+    meaning: The configuration is world-writable, which FreeRADIUS does not accept.
     fix: 'Remove write permission for others on the host: `chmod -R o-w` on the mounted folder.'
     source: FreeRADIUS/freeradius-server src/main/conffile.c @v3.2.x
   - match: 'Failed binding to {listener}: {cause}'

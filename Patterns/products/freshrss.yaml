@@ -8,8 +8,12 @@ rules:
     class: connection-refused
     object: '--db-host'
     meaning: The installation cannot use the database.
-    fix: In FRESHRSS_INSTALL give --db-host the service name of the database, with the same user, password and name.
+    fix: In FRESHRSS_INSTALL, set --db-host to the database's service name, and use the matching user, password and database name.
     source: FreshRSS/FreshRSS cli/do-install.php @6c58b905
+    examples:
+      match:
+        - |
+          freshrss-1  | FreshRSS database error: Connection refused
   - match: 'FreshRSS could not write configuration file!: {file}'
     class: path-not-permitted
     object: '{file}'
@@ -25,13 +29,13 @@ rules:
   - match: 'FreshRSS invalid authentication method!'
     class: setting-invalid
     object: '--auth-type'
-    meaning: The login method is none of form, http_auth and none.
+    meaning: The authentication method must be form, http_auth or none.
     fix: Correct it in FRESHRSS_INSTALL.
     source: FreshRSS/FreshRSS cli/do-install.php @6c58b905
   - match: 'FreshRSS invalid default username!'
     class: setting-invalid
     object: '--default-user'
-    meaning: The user name has other characters than letters and digits.
+    meaning: The user name contains characters other than letters and digits.
     fix: Choose another in FRESHRSS_INSTALL.
     source: FreshRSS/FreshRSS cli/do-install.php @6c58b905
   - match: 'FreshRSS error: invalid username: {name}'

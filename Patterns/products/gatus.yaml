@@ -14,7 +14,7 @@ rules:
   - match: 'configuration should contain at least one endpoint or suite'
     class: setting-missing
     object: endpoints
-    meaning: There is nothing to watch.
+    meaning: There is nothing to monitor.
     fix: 'Add one entry below endpoints:.'
     source: TwiN/gatus config/config.go @08c46354
   - match: 'name and group combination must be unique'
@@ -32,15 +32,25 @@ rules:
   - match: 'invalid security configuration'
     class: setting-invalid
     object: security
-    meaning: User, password or login service are not complete.
-    fix: Give username and the password as bcrypt in base64, as the manual shows.
+    meaning: The user, password or authentication provider settings are incomplete.
+    fix: Set username and the password as a base64-encoded bcrypt hash, as the manual shows.
     source: TwiN/gatus config/config.go @08c46354
+    examples:
+      match:
+        - |
+          gatus-1  | invalid security configuration
+          gatus-1 exited with code 1
   - match: 'error reading configuration from directory {path}: {cause}'
     class: path-not-permitted
     object: '{path}'
     meaning: The configuration cannot be read.
-    fix: 'Correct what the rest of the line names: the YAML of a file, or the right of the container''s user to read it.'
+    fix: "Correct what the rest of the line reports: invalid YAML in a file, or missing read permission for the container's user."
     source: TwiN/gatus config/config.go @08c46354
+    examples:
+      match:
+        - |
+          gatus-1  | error reading configuration from directory /config: permission denied
+          gatus-1 exited with code 1
   - match: 'GATUS_CONFIG_FILE is deprecated. Please use'
     role: noise
     meaning: The old name still works.

@@ -50,4 +50,4 @@ rules:
     meaning: Normal after an upgrade; do not stop the container meanwhile.
   - match: 'Ghost is shutting down'
     role: noise
-    meaning: Follows a stop.
+    meaning: Logged when the service is stopped.

@@ -13,14 +13,24 @@ rules:
     class: data-version
     object: '{version}'
     meaning: The image is older than the data.
-    fix: Use at least the version that wrote the data, or restore a backup of that time.
+    fix: Use at least the version that wrote the data. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
     source: go-gitea/gitea models/migrations/migrations.go @001808a182e8
+    examples:
+      match:
+        - |
+          gitea-1  | Your database (migration version: 312) is for a newer Gitea, you can not use the newer database for this old Gitea release (299).
+          gitea-1 exited with code 1
   - match: 'Gitea no longer supports auto-migration from your previously installed version.'
     class: data-version
     object: version
     meaning: The data is from before 1.6.
-    fix: Start 1.6.4 first, then upgrade.
+    fix: Back up the database. Start 1.6.4 first, then upgrade.
     source: go-gitea/gitea models/migrations/migrations.go @001808a182e8
+    examples:
+      match:
+        - |
+          gitea-1  | Gitea no longer supports auto-migration from your previously installed version.
+          gitea-1 exited with code 1
   - match: 'migration[{}]: {name} failed: {cause}'
     class: data-version
     object: '{name}'
@@ -43,8 +53,13 @@ rules:
     class: data-version
     object: AUTO_MIGRATION
     meaning: The schema must be upgraded and automatic migration is off.
-    fix: Run gitea migrate or enable it again.
+    fix: Back up the database, then run gitea migrate or enable automatic migration again.
     source: go-gitea/gitea routers/common/db.go @093150dada4e
+    examples:
+      match:
+        - |
+          gitea-1  | "database.AUTO_MIGRATION" is disabled, but current database version 299 is not equal to the expected version 312.
+          gitea-1 exited with code 1
   - match: "Can not find APP_DATA_PATH '{path}'"
     class: file-missing
     object: '{path}'

@@ -16,15 +16,25 @@ rules:
   - match: 'It seems you are upgrading from {old} to {new}.'
     class: data-version
     object: '{old}'
-    meaning: A required stop of the upgrade path was left out; the next line names the version.
-    fix: Start that version first, wait for the background migrations, then continue.
+    meaning: A required version in the upgrade path was skipped; the next line names it.
+    fix: Back up the data first. Start that version, wait for the background migrations, then continue.
     source: gitlabhq/omnibus-gitlab files/gitlab-ctl-commands/upgrade-check.rb @440b1f835
+    examples:
+      match:
+        - |
+          gitlab-1  | It seems you are upgrading from 15.11 to 17.3.
+          gitlab-1 exited with code 1
   - match: 'Upgrading the existing database failed and was reverted.'
     class: data-version
     object: postgresql
     meaning: The bundled PostgreSQL could not be moved to its new major version.
-    fix: Free space (twice the database) and restart; GITLAB_SKIP_PG_UPGRADE=true starts with the old one for the time being.
+    fix: Back up the data first. Free space (twice the database) and restart; GITLAB_SKIP_PG_UPGRADE=true starts with the old one for the time being.
     source: gitlabhq/omnibus-gitlab docker/assets/init-container @440b1f835
+    examples:
+      match:
+        - |
+          gitlab-1  | Upgrading the existing database failed and was reverted.
+          gitlab-1 exited with code 1
   - match: 'GitLab external URL must include a schema and FQDN, e.g. http://gitlab.example.com/'
     class: setting-invalid
     object: external_url
@@ -40,7 +50,7 @@ rules:
   - match: 'initial_root_password: Length is too short, minimum is 8 characters'
     class: setting-invalid
     object: initial_root_password
-    meaning: The first password is too short.
+    meaning: The initial root password is too short.
     fix: Set an initial_root_password of 8 characters or more.
     source: gitlabhq/omnibus-gitlab files/gitlab-cookbooks/gitlab/libraries/gitlab_rails.rb @440b1f835
   - match: 'The maximum request duration needs to be smaller than the worker timeout ({}s)'

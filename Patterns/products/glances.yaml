@@ -26,9 +26,9 @@ rules:
   - match: 'Server and Web server modes should not be used together'
     class: setting-invalid
     object: GLANCES_OPT
-    meaning: '-s and -w exclude each other.'
+    meaning: '-s and -w are mutually exclusive.'
     fix: Keep -w for the browser.
     source: nicolargo/glances glances/main.py @92156d06
   - match: 'Glances web server is running without'
     role: noise
-    meaning: A security hint; it runs.
+    meaning: A security notice; the service still runs.

@@ -8,20 +8,35 @@ rules:
   - match: 'Cannot initialize database error={cause}'
     class: connection-refused
     meaning: The database cannot be opened; the field error names the reason.
-    fix: Check kind and address of the database in the settings, and that the folder of a SQLite file can be written.
+    fix: Check the database type and address in the settings. For SQLite, check that the file's folder is writable.
     source: gotify/server app.go @d543a8aa
+    examples:
+      match:
+        - |
+          gotify-1  | Cannot initialize database error="unsupported dialect: postgresql"
+          gotify-1 exited with code 1
   - match: 'Cannot create uploaded images directory'
     class: path-not-permitted
     object: /app/data
     meaning: The data folder cannot be written.
-    fix: Give the folder mounted at /app/data to the user of the container.
+    fix: Make the container's user the owner of the folder mounted at /app/data.
     source: gotify/server app.go @d543a8aa
+    examples:
+      match:
+        - |
+          gotify-1  | Cannot create uploaded images directory
+          gotify-1 exited with code 1
   - match: 'Cannot create plugins directory'
     class: path-not-permitted
     object: /app/data
     meaning: The data folder cannot be written.
-    fix: Give the folder mounted at /app/data to the user of the container.
+    fix: Make the container's user the owner of the folder mounted at /app/data.
     source: gotify/server app.go @d543a8aa
+    examples:
+      match:
+        - |
+          gotify-1  | Cannot create plugins directory
+          gotify-1 exited with code 1
   - match: 'CertFile and CertKey must be set to use HTTPS when LetsEncrypt is disabled'
     class: setting-missing
     object: GOTIFY_SERVER_SSL_CERTFILE

@@ -33,7 +33,7 @@ rules:
   - match: 'Datasource provisioning error: data source not found'
     class: setting-invalid
     object: uid
-    meaning: The file gives a data source another uid than the one that the database already has for this name.
+    meaning: The uid of a data source in the file differs from the uid stored in the database for that name.
     fix: Give the data source in the provisioning file the uid that it already has in Grafana.
     source: seen in public reports
   - match: 'migration failed (id = {migration})'
@@ -46,8 +46,13 @@ rules:
     class: setting-invalid
     object: provisioning
     meaning: 'Two provisioned data sources have isDefault: true.'
-    fix: Keep it on one. Other provisioning errors have the same beginning and name the file.
+    fix: Keep it on only one data source. Other provisioning errors start with the same text and name the file.
     source: grafana/grafana
+    examples:
+      match:
+        - |
+          grafana-1  | Datasource provisioning error: datasource.yaml config is invalid. Only one datasource per organization can be marked as default
+          grafana-1 exited with code 1
   - match: 'listen tcp {address}: bind: address already in use'
     class: port-taken
     object: '3000'
@@ -66,8 +71,13 @@ rules:
     any-program: true
     object: /var/lib/grafana/grafana.db
     meaning: The SQLite file is damaged, usually after a full disk or a hard stop.
-    fix: Stop the container, keep a copy of grafana.db, and restore a backup of it.
+    fix: Stop the container, keep a copy of grafana.db, and restore a backup of it; changes since the backup are lost.
     source: grafana/grafana
+    examples:
+      match:
+        - |
+          grafana-1  | database disk image is malformed
+          grafana-1 exited with code 1
   - role: noise
     match:
       - "can't read datasource provisioning files from directory{}no such file or directory"
@@ -95,4 +105,4 @@ rules:
     match:
       - 'Failed to look up user based on cookie{}user token not found'
       - 'user token not found{}Failed to look up user based on cookie'
-    meaning: An old login ended.
+    meaning: An old login session has expired.

@@ -9,12 +9,17 @@ rules:
     class: setting-invalid
     object: GRAYLOG_PASSWORD_SECRET
     meaning: The secret is too short.
-    fix: Set GRAYLOG_PASSWORD_SECRET to at least 16 characters, the same after each start.
+    fix: If Graylog has data, restore the old GRAYLOG_PASSWORD_SECRET, which decrypts it. For a new installation, set it to at least 16 characters, and keep it the same across restarts.
     source: seen in public reports
+    examples:
+      match:
+        - |
+          graylog-1  | The minimum length for "password_secret" is 16 characters.
+          graylog-1 exited with code 1
   - match: 'Missing {variable} environment variable'
     class: setting-missing
     object: '{variable}'
-    meaning: A setting that must be given is missing.
+    meaning: A required setting is missing.
     fix: Set {variable} under environment:.
     source: Graylog2/graylog-docker @94968e4a
   - match: 'are set but are mutually exclusive'

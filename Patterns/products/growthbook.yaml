@@ -18,21 +18,30 @@ rules:
   - match: 'Cannot use JWT_SECRET=dev in production.'
     class: setting-missing
     object: JWT_SECRET
-    meaning: The secret for the logins is missing.
+    meaning: The authentication secret is missing.
     fix: Set JWT_SECRET to a long random string.
     source: growthbook/growthbook packages/back-end/src/util/secrets.ts @8f1db445
   - match: 'Cannot use ENCRYPTION_KEY=dev in production.'
     class: setting-missing
     object: ENCRYPTION_KEY
     meaning: The key for the passwords of data sources is missing.
-    fix: Set ENCRYPTION_KEY to a long random string and keep it.
+    fix: 'Existing data sources need the old key: restore it, or if it was dev, back up the database and re-enter their passwords after the change. For a new key, set ENCRYPTION_KEY to a long random string and keep it.'
     source: growthbook/growthbook packages/back-end/src/util/secrets.ts @8f1db445
+    examples:
+      match:
+        - |
+          growthbook-1  | Cannot use ENCRYPTION_KEY=dev in production.
+          growthbook-1 exited with code 1
   - match: 'Local uploads directory "{path}" is not writable'
     class: path-not-permitted
     object: '{path}'
     meaning: Pictures cannot be saved.
-    fix: Give the mounted folder to uid 1000.
+    fix: Make uid 1000 the owner of the mounted folder.
     source: growthbook/growthbook packages/back-end/src/init/uploads.ts @8f1db445
+    examples:
+      match:
+        - |
+          growthbook-1  | Local uploads directory "/usr/local/src/app/packages/back-end/uploads" is not writable
   - match: 'Failed to connect to MongoDB. Retrying with field remapping'
     role: noise
     meaning: It tries once more with another form of the address.

@@ -10,7 +10,7 @@ rules:
       - 'relation "guacamole_{table}" does not exist'
       - "guacamole_{table}' doesn't exist"
     object: 'guacamole_{table}'
-    meaning: The tables of Guacamole were never made in the database.
+    meaning: The Guacamole tables were never created in the database.
     fix: 'Check that it points to the right database. For an empty one, write the tables with `docker run --rm guacamole/guacamole /opt/guacamole/bin/initdb.sh --postgresql > initdb.sql` (or --mysql) and load that file. It creates the administrator guacadmin with the password guacadmin: change that at once.'
     source: boschkundendienst/guacamole-docker-compose#125
   - match: 'Creation of WebSocket tunnel to guacd failed: {cause}'
@@ -22,13 +22,13 @@ rules:
   - match: 'The "{name}" authentication provider has encountered an internal error which will halt the authentication process.'
     class: connection-refused
     object: '{name}'
-    meaning: The database or directory for the logins cannot be asked; the lines after it say why.
+    meaning: The authentication database or directory cannot be queried; the following lines say why.
     fix: Check its host name, password and tables.
     source: apache/guacamole-client guacamole/src/main/java/org/apache/guacamole/extension/AuthenticationProviderFacade.java @5be18be1
   - match: 'The Guacamole Docker container needs at least one authentication mechanism in'
     class: setting-missing
     object: POSTGRESQL_DATABASE, MYSQL_DATABASE
-    meaning: No database or other source of logins is configured.
+    meaning: No database or other authentication source is configured.
     fix: Set the variables of one database, such as POSTGRESQL_DATABASE (POSTGRES_DATABASE in old versions), with host name, user and password.
     source: guacamole start.sh of the versions before 1.6
   - match: 'Missing GUACD_HOSTNAME or "guacd" link'

@@ -17,7 +17,7 @@ rules:
     source: haproxy/haproxy src/cfgparse.c @50872daa
   - match: "parsing [{file}:{line}] : unknown keyword '{word}' in '{section}' section"
     class: setting-invalid
-    meaning: A word is not known at that place or in that version.
+    meaning: A keyword is not valid in that section or in this version.
     fix: Correct the line; haproxy -c -f tests a file.
     source: haproxy/haproxy src/acme.c @50872daa
   - match: 'Missing LF on last line, file might have been truncated at position'
@@ -151,7 +151,7 @@ rules:
       - match: 'backend ''{backend}'' has no server available!'
         class: peer-unreachable
         object: '{backend}'
-        meaning: All servers of a group are down.
+        meaning: All servers of a backend are down.
         fix: Look at the log of the services behind it; when they got new addresses, add a resolvers section.
         source: haproxy/haproxy src/backend.c @50872daa
       - 'backend {backend:word} has no server available!'
@@ -198,7 +198,7 @@ rules:
         class: name-not-resolved
         any-program: true
         object: '{unresolved}'
-        meaning: A server line names a host that is not there at the start.
+        meaning: A server line names a host that cannot be resolved at startup.
         fix: Put both on one network; or add resolvers with 127.0.0.11 and init-addr libc,none so that it starts anyway.
         source: haproxy/haproxy src/server.c @50872daa
     also: [haproxy/config-invalid]

@@ -49,8 +49,13 @@ rules:
     class: setting-missing
     object: https.certificate
     meaning: The https part is active, but no certificate is given.
-    fix: Set certificate and private_key, or comment out the https section.
+    fix: Set certificate and private_key in the https section.
     source: goharbor/harbor make/photon/prepare/utils/configs.py @c50c7ddd6e
+    examples:
+      match:
+        - |
+          harbor-1  | The protocol is https but attribute ssl_cert is not set
+          harbor-1 exited with code 1
   - match: "secret key's length has to be 16 chars, current length: {length}"
     class: setting-invalid
     object: secretkey

@@ -5,7 +5,7 @@ rules:
     role: ready
   - match: 'cannot continue due to inconsistent metadata'
     class: data-version
-    meaning: The stored metadata names tables or remote schemas that are not there; old versions end with that.
+    meaning: The stored metadata refers to tables or remote schemas that do not exist; old versions exit on this error.
     fix: Start the remote schema first, and check that the database has the tables that the metadata names.
     versions: "<2"
     source: hasura/graphql-engine#2132
@@ -18,7 +18,7 @@ rules:
   - match: 'failed making version api call'
     class: not-ready-yet
     object: '8080'
-    meaning: The command line tool calls before the server serves.
+    meaning: The command-line tool called the server before it was ready.
     fix: Raise HASURA_GRAPHQL_MIGRATIONS_SERVER_TIMEOUT, and look at the database.
     source: hasura/graphql-engine#7463
   - match: 'Cannot use database previously used with a newer version of graphql-engine'

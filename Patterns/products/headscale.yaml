@@ -15,6 +15,6 @@ rules:
   - match: 'dns.base_domain must be set when using MagicDNS'
     class: setting-missing
     object: dns.base_domain
-    meaning: A setting for the names of the machines is missing.
+    meaning: The base domain for machine names is not set.
     fix: 'Set dns: base_domain: in config.yaml; it must differ from server_url.'
     source: juanfont/headscale hscontrol/types/config.go @f20f1f12

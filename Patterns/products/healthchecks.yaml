@@ -9,9 +9,13 @@ rules:
   - match: 'Invalid HTTP_HOST header: {host}.'
     class: refused-by-policy
     object: ALLOWED_HOSTS
-    meaning: The name in the address is not allowed.
-    fix: If {host} is your own name, add it to ALLOWED_HOSTS and set SITE_ROOT to the public address.
+    meaning: The host name in the URL is not allowed.
+    fix: If {host} is your own host name, add it to ALLOWED_HOSTS and set SITE_ROOT to the public address.
     source: django/django django/http/request.py
+    examples:
+      match:
+        - |
+          healthchecks-1  | Invalid HTTP_HOST header: 'checks.example.com'.
   - match: 'The hostname in settings.SITE_ROOT is not found in settings.ALLOWED_HOSTS'
     class: refused-by-policy
     object: ALLOWED_HOSTS

@@ -31,10 +31,10 @@ rules:
     source: hedgedoc/hedgedoc lib/config/index.js @master
   - match: "Neither 'domain' nor 'CMD_DOMAIN' is configured."
     role: noise
-    meaning: It runs; set CMD_DOMAIN if pages lack their style behind a proxy.
+    meaning: It still runs; set CMD_DOMAIN if pages load without styles behind a proxy.
   - match: 'Session secret not set. Using random generated one.'
     role: noise
     meaning: Everybody is logged out at each start; set CMD_SESSION_SECRET.
   - match: 'Content-Security-Policy is disabled.'
     role: noise
-    meaning: The settings ask for this.
+    meaning: As configured.

@@ -26,7 +26,7 @@ rules:
   - match: 'Activating recovery mode'
     class: setting-invalid
     object: configuration.yaml
-    meaning: The configuration cannot be used, and only a reduced page starts.
+    meaning: The configuration cannot be used, so only a limited recovery interface starts.
     fix: Correct the error that is logged before this line.
     source: seen in public reports
   - match: 'We found a custom integration {} which has not been tested by Home Assistant'
@@ -34,4 +34,4 @@ rules:
     meaning: This is logged for every third-party integration.
   - match: 'Login attempt or request with invalid authentication'
     role: noise
-    meaning: Somebody typed a wrong password, or an old app asks with an old token.
+    meaning: Somebody entered a wrong password, or an old app sent an outdated token.

@@ -8,21 +8,26 @@ rules:
   - match: 'bind EADDRINUSE 0.0.0.0:5353'
     class: port-taken
     object: '5353/udp'
-    meaning: Another mDNS service, usually the host's Avahi, has this port for itself.
+    meaning: Another mDNS service, usually the host's Avahi, has exclusive use of this port.
     fix: 'Set bridge: advertiser: to ciao or avahi as it fits the host, or stop Avahi on the host if nothing needs it.'
     source: homebridge/docker-homebridge#107
   - match: 'Error: dns service error: unknown'
     class: connection-refused
     object: avahi-daemon
-    meaning: The mDNS service cannot be asked.
+    meaning: The mDNS service cannot be queried.
     fix: Set ENABLE_AVAHI=1, or choose ciao as advertiser in the settings.
     source: homebridge/docker-homebridge#5
   - match: 'There was a problem reading your config.json file.'
     class: setting-invalid
     object: config.json
     meaning: The settings file is not valid JSON.
-    fix: Correct it or put back a copy from the backups folder; the error below names the place.
+    fix: Copy config.json, then correct it at the location in the error below. You can also restore it from the backups folder; changes since the backup are lost.
     source: homebridge/homebridge src/server.ts @50f91541
+    examples:
+      match:
+        - |
+          homebridge-1  | There was a problem reading your config.json file.
+          homebridge-1 exited with code 1
   - match: 'No plugin was found for the platform "{name}" in your config.json.'
     class: module-missing
     object: '{name}'
@@ -44,9 +49,14 @@ rules:
   - match: 'Must be 6 pairs of colon-separated hexadecimal chars (A-F 0-9), like a MAC address.'
     class: setting-invalid
     object: username
-    meaning: The name of a bridge has the wrong form.
-    fix: 'Write bridge: username: like CC:22:3D:E3:CE:30, with another one for each bridge.'
+    meaning: The username of a bridge has the wrong format.
+    fix: 'Set bridge: username: to a value like CC:22:3D:E3:CE:30, using a different one for each bridge.'
     source: homebridge/homebridge src/server.ts @50f91541
+    examples:
+      match:
+        - |
+          homebridge-1  | Not a valid username: homebridge. Must be 6 pairs of colon-separated hexadecimal chars (A-F 0-9), like a MAC address.
+          homebridge-1 exited with code 1
   - match: 'This plugin slows down Homebridge.{}was slow to respond'
     role: noise
     meaning: One plugin answered late, but it answered.

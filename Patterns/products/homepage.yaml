@@ -9,7 +9,7 @@ rules:
   - match: 'Host validation failed for: {host}. Hint'
     class: refused-by-policy
     object: HOMEPAGE_ALLOWED_HOSTS
-    meaning: The page is opened under a name that is not allowed.
+    meaning: The page was opened with a host name that is not allowed.
     fix: Add {host} to HOMEPAGE_ALLOWED_HOSTS if that is your own name for the page.
     source: gethomepage/homepage src/middleware.js @b2a52ff2
   - match: 'Failed to load {file}.yaml, please check for errors'

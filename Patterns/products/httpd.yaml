@@ -8,7 +8,7 @@ rules:
     class: setting-invalid
     any-program: true
     object: '{directive}'
-    meaning: The module that knows this line is not loaded, or it is misspelled.
+    meaning: The directive is misspelled, or the module that provides it is not loaded.
     fix: 'Check the spelling of {directive}, and enable its module: with a2enmod on Debian, or with its LoadModule line in httpd.conf.'
     source: apache/httpd server/config.c @0cb68044
     examples:
@@ -65,7 +65,7 @@ rules:
     meaning: Cosmetic.
   - match: 'caught {}, shutting down gracefully'
     role: noise
-    meaning: docker stop, or a terminal that changed its size when the container runs with a tty.
+    meaning: Caused by docker stop, or by resizing the terminal when the container runs with a tty.
   - match: 'AH01630: client denied by server configuration:'
     role: noise
-    meaning: A request for a closed path was refused, as scanners make them. If it names your own pages, add Require all granted for that folder.
+    meaning: A request for a restricted path was denied; scanners often send these. Add Require all granted only for a folder that should be public.

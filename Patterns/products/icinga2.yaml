@@ -16,7 +16,7 @@ rules:
   - match: 'Exception during redis query. Verify that Redis is operational.'
     class: connection-refused
     object: icingadb-redis
-    meaning: The Redis of Icinga DB was lost while it ran.
+    meaning: The connection to Icinga DB's Redis was lost at runtime.
     fix: Check that icingadb-redis runs and has memory.
     source: Icinga/icinga2 lib/icingadb/icingadb.cpp @81f7bce3
   - match: "Schema version '{found}' does not match the required version '{needed}'"

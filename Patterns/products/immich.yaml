@@ -11,9 +11,14 @@ rules:
   - match: 'Failed to read: "{path} ({}) -'
     class: file-missing
     object: '{path}'
-    meaning: A marker file that was written before is gone, so the upload folder is not the one of earlier starts.
-    fix: Point UPLOAD_LOCATION to the old folder again; do not only create the file, or photos look lost.
+    meaning: A previously written marker file is missing, so the upload folder is not the one used before.
+    fix: Point UPLOAD_LOCATION to the old folder again; do not just create the file, or photos will appear to be missing.
     source: immich-app/immich server/src/services/storage.service.ts @075726c89866
+    examples:
+      match:
+        - |
+          immich-1  | Failed to read: "<UPLOAD_LOCATION>/library/.immich (/data/library/.immich) - Error: ENOENT: no such file or directory"
+          immich-1 exited with code 1
   - match: 'Failed to create "{path} -'
     class: path-not-permitted
     object: '{path}'

@@ -26,25 +26,30 @@ rules:
   - match: 'influxd took too long to start up'
     class: not-ready-yet
     object: INFLUXD_INIT_PING_ATTEMPTS
-    meaning: The first start was slower than the allowed time, and the half-made data was removed again.
+    meaning: The first start timed out, and the partially initialized data was removed.
     fix: Raise INFLUXD_INIT_PING_ATTEMPTS.
     versions: "=2"
     source: influxdata/influxdata-docker influxdb/2.0/alpine/entrypoint.sh @d457cb93
   - match: 'failed to autodetect usable V1 config or data dir, aborting upgrade'
     class: data-version
-    meaning: Mode upgrade found no data of 1.x.
+    meaning: Upgrade mode found no 1.x data.
     fix: Mount the old folder at /var/lib/influxdb and the new volume at /var/lib/influxdb2.
     versions: "=2"
     source: influxdata/influxdata-docker influxdb/2.0/alpine/entrypoint.sh @d457cb93
   - match: 'Failed opening bolt'
     class: path-not-permitted
     meaning: 'The file with users and buckets cannot be opened: permissions, or a lock by a second container (error timeout).'
-    fix: 'Let one container only use the folder, and give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/lib/influxdb2`'
+    fix: "Use the folder from only one container, and make that container's user its owner: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/lib/influxdb2`"
     versions: "=2"
     source: influxdata/influxdb cmd/influxd/launcher/launcher.go @v2.7.9
+    examples:
+      match:
+        - |
+          influxdb-1  | lvl=error msg="Failed opening bolt" error="open /var/lib/influxdb2/influxd.bolt: permission denied"
+          influxdb-1 exited with code 1
   - match: 'Incompatible InfluxDB 2.0 metadata found. File must be moved before influxd will start.'
     class: data-version
-    meaning: 'The bolt file lists buckets that the engine folder does not know: that folder is missing or another one, or the data is from an early 2.0 test version.'
+    meaning: 'The bolt file lists buckets that are not in the engine folder. That folder is missing or the wrong one, or the data is from an early 2.0 test version.'
     fix: 'Check that the engine folder that belongs to influxd.bolt is mounted. Do not move or delete that file: it holds the users, tokens and buckets.'
     versions: "=2"
     source: influxdata/influxdb cmd/influxd/launcher/launcher.go @v2.7.9
@@ -82,14 +87,14 @@ rules:
   - match: 'database not found: "{database}"'
     class: database-not-prepared
     object: '{database}'
-    meaning: A client writes to a database that was not made.
+    meaning: A client is writing to a database that has not been created.
     fix: Set INFLUXDB_DB before the first start, or run CREATE DATABASE.
     versions: "=1"
     source: influxdata/influxdb services/httpd/handler.go @v1.8.9
   - match: 'Cannot parse object store config: {cause}'
     class: setting-missing
     object: '--node-id'
-    meaning: 3 core does not start without knowing where to store.
+    meaning: InfluxDB 3 Core does not start without a storage location.
     fix: Add --object-store=file --data-dir /var/lib/influxdb3 and --node-id to command:.
     versions: ">=3"
     source: influxdata/influxdb influxdb3/src/commands/serve.rs @d7834110
@@ -101,4 +106,4 @@ rules:
     meaning: Normal second start; the INIT variables are not used.
   - match: 'initialization complete, shutting down background influxd'
     role: noise
-    meaning: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
+    meaning: Initialization has finished. The server for clients starts only after this line, so it may not be handling requests yet.

@@ -9,24 +9,38 @@ rules:
     class: port-taken
     object: '9117'
     meaning: Port 9117 is already in use in this network namespace.
-    fix: Give each application of a shared network its own port.
+    fix: Use a different port for each application that shares the network namespace.
     source: Jackett/Jackett src/Jackett.Server/Program.cs @7911696c
+    examples:
+      match:
+        - |
+          jackett-1  | Address already in use: Most likely Jackett is already running.
+          jackett-1 exited with code 1
   - match: 'Could not create settings directory. {cause}'
     class: path-not-permitted
     object: /config
-    meaning: The folder of the settings cannot be made.
-    fix: 'Give the host folder of /config to PUID:PGID.'
+    meaning: The folder of the settings cannot be created.
+    fix: 'Make PUID:PGID the owner of the host folder mounted at /config.'
     source: Jackett/Jackett src/Jackett.Common/Services/ConfigurationService.cs @7911696c
+    examples:
+      match:
+        - |
+          jackett-1  | Could not create settings directory. Access to the path '/config/Jackett' is denied.
+          jackett-1 exited with code 1
   - match: 'Error writing config file {file}'
     class: path-not-permitted
     object: '{file}'
     meaning: The settings cannot be saved.
-    fix: Give the folder of this file to the user of the container, and check that the disk has room.
+    fix: Make the container's user the owner of this file's folder, and check that the disk has free space.
     source: Jackett/Jackett src/Jackett.Common/Services/ConfigurationService.cs @7911696c
+    examples:
+      match:
+        - |
+          jackett-1  | Error writing config file /config/Jackett/ServerConfig.json
   - match: 'Error while loading Cardigann definitions: {cause}'
     class: file-missing
     object: Definitions
-    meaning: The descriptions of the indexers cannot be read.
+    meaning: The indexer definitions cannot be read.
     fix: Do not mount over the program's folder, and pull the image again.
     source: Jackett/Jackett src/Jackett.Common/Services/IndexerManagerService.cs @7911696c
   - match: 'Rejected a request to {} which is unconfigured.'
@@ -34,4 +48,4 @@ rules:
     meaning: An application asked for an indexer that is not set up; Jackett itself works.
   - match: 'Error while reading the Docker cgroup file.'
     role: noise
-    meaning: It only tells whether it runs in Docker.
+    meaning: The file is only used to detect whether Jackett runs in Docker.

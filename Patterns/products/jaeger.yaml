@@ -5,13 +5,18 @@ data:
 rules:
   - match: "'{section}' has invalid keys: {keys}"
     class: setting-invalid
-    meaning: The configuration (version 2) has unknown words.
-    fix: Correct them; version 2 takes a YAML file of the collector's form, not the old flags.
+    meaning: The configuration (version 2) has unknown keys.
+    fix: Correct them; version 2 takes a YAML file in the collector's format, not the old flags.
     source: go-viper/mapstructure mapstructure.go @6ffa40ae
+    examples:
+      match:
+        - |
+          jaeger-1  | 'service' has invalid keys: pipeline
+          jaeger-1 exited with code 1
   - match: 'unknown storage type'
     class: setting-invalid
     object: SPAN_STORAGE_TYPE
-    meaning: SPAN_STORAGE_TYPE (version 1) has another value than memory, cassandra, elasticsearch, badger, grpc or kafka.
+    meaning: SPAN_STORAGE_TYPE (version 1) is not one of memory, cassandra, elasticsearch, badger, grpc or kafka.
     fix: Correct SPAN_STORAGE_TYPE.
     versions: "=1"
     source: jaegertracing/jaeger internal/storage/v1/factory/factory.go @v1.76.0
@@ -24,8 +29,13 @@ rules:
     class: path-not-permitted
     object: /badger
     meaning: The user 10001 may not write the folder for badger.
-    fix: Give the mounted folder to the user of the container (10001 by default); a new named volume belongs to root and needs that too.
+    fix: Make the container's user (10001 by default) the owner of the mounted folder; a new named volume is owned by root and needs this too.
     source: dgraph-io/badger db.go @34dba21b
+    examples:
+      match:
+        - |
+          jaeger-1  | Error Creating Dir: "/badger/key"
+          jaeger-1 exited with code 1
   - match: 'listen tcp {address}: bind: address already in use'
     class: port-taken
     meaning: Its port is already in use.

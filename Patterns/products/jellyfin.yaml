@@ -7,15 +7,25 @@ rules:
   - match: "Access to the path '{path}' is denied"
     class: path-not-permitted
     object: '{path}'
-    meaning: 'The folder belongs to another user than the user: of the service.'
-    fix: 'Let the uid in user: use {path}. Change the owner only of the config and cache folders; media need only be readable.'
+    meaning: "The folder is not owned by the user in the service's user: setting."
+    fix: 'Give the uid in the user: setting access to {path}. Change the owner only of the config and cache folders; media need only be readable.'
     source: dotnet/runtime
+    examples:
+      match:
+        - |
+          jellyfin-1  | System.UnauthorizedAccessException: Access to the path '/config/log' is denied.
+          jellyfin-1 exited with code 1
   - match: 'Kestrel failed to start! This is most likely due to an invalid address or port bind - correct your bind configuration in network.xml and try again'
     class: port-taken
     object: '8096'
-    meaning: The port is in use or the bind address is not one of the container.
-    fix: Free the port when the network is the host's, or correct the address in network.xml in the config volume.
+    meaning: The port is in use, or the bind address does not belong to the container.
+    fix: Free the port if you use host networking, or correct the address in network.xml in the config volume.
     source: jellyfin/jellyfin Jellyfin.Server/Program.cs @c3ed1407ca
+    examples:
+      match:
+        - |
+          jellyfin-1  | Kestrel failed to start! This is most likely due to an invalid address or port bind - correct your bind configuration in network.xml and try again
+          jellyfin-1 exited with code 1
   - match: 'The server is expected to host the web client, but the provided content directory is either invalid or empty: {path}'
     class: file-missing
     object: '{path}'
@@ -63,7 +73,7 @@ rules:
     source: jellyfin/jellyfin Jellyfin.Server/Migrations/JellyfinMigrationService.cs @c3ed1407ca
   - match: 'I-frame image extraction failed, will attempt standard way.'
     role: noise
-    meaning: Another way is tried for that video.
+    meaning: Another extraction method is tried for that video.
   - match: 'FFmpeg: Skipping FFmpeg Validation due to FFmpeg:novalidation set to true'
     role: noise
     meaning: You switched the check off.

@@ -8,7 +8,7 @@ rules:
   - match: 'Can not write to {file}. Wrong volume permissions?'
     class: path-not-permitted
     object: /var/jenkins_home
-    meaning: The mounted home folder belongs to another user than uid 1000.
+    meaning: The mounted home folder is not owned by uid 1000.
     fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/jenkins_home`'
     source: jenkinsci/docker jenkins.sh @2.578
   - match: 'INSTALL WARNING: User: {user} missing rw permissions on JENKINS_HOME: {home}'
@@ -33,8 +33,13 @@ rules:
     class: data-damaged
     object: '{file}.xml'
     meaning: An XML file of the home folder cannot be parsed, after a full disk or a downgrade.
-    fix: Restore that file from a backup or repair its XML; deleting it loses the job or setting in it.
+    fix: Copy that file, then repair its XML or restore it from a backup, which loses later changes. Deleting it loses the job or setting in it.
     source: jenkinsci/jenkins core/src/main/java/hudson/XmlFile.java @ff9430ee1d
+    examples:
+      match:
+        - |
+          jenkins-1  | java.io.IOException: Unable to read /var/jenkins_home/config.xml
+          jenkins-1 exited with code 1
   - match: 'Unable to create the home directory ‘{home}’. This is most likely a permission problem.'
     class: path-not-permitted
     object: '{home}'
@@ -51,8 +56,12 @@ rules:
     class: data-version
     object: '{plugin}'
     meaning: A plugin in the volume is older than another one needs.
-    fix: Update the named plugin; plugins in the volume are not replaced by newer ones of the image once they were changed by hand.
+    fix: Update the named plugin; once plugins in the volume have been changed manually, newer versions from the image do not replace them.
     source: jenkinsci/jenkins core/src/main/resources/hudson/Messages.properties @ff9430ee1d
+    examples:
+      match:
+        - |
+          jenkins-1  | Update required: Git client plugin (git-client 4.6.0) to be updated to 4.7.0 or higher
   - match: 'Jenkins initial setup is required. An admin user has been created and a password generated.'
     role: noise
     meaning: The first start prints the password for the wizard.

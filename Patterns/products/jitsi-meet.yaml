@@ -11,8 +11,13 @@ rules:
     class: path-not-permitted
     object: '{path}'
     meaning: A folder of the configuration belongs to another user.
-    fix: Give the folder below CONFIG on the host to the uid that the line names.
+    fix: Make the uid from the error the owner of the folder under CONFIG on the host.
     source: jitsi/docker-jitsi-meet @2e6b31d8
+    examples:
+      match:
+        - |
+          jitsi-meet-1  | directory '/config' is not writable by the container user
+          jitsi-meet-1 exited with code 1
   - match: "required directory '{path}' is missing"
     class: file-missing
     object: '{path}'

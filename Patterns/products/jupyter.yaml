@@ -20,15 +20,23 @@ rules:
   - match: 'The port {port} is already in use, trying another port.'
     class: listens-elsewhere
     object: '{port}'
-    meaning: The server takes another port than the published one.
-    fix: Free the port in that network, or fix the port and publish it.
+    meaning: The server is switching to a port other than the published one.
+    fix: Free the port in that network, or set a fixed port and publish it.
     source: jupyter-server/jupyter_server jupyter_server/serverapp.py @9a4d6eea2
+    examples:
+      match:
+        - |
+          jupyter-1  | The port 8888 is already in use, trying another port.
   - match: 'Permission to listen on port {port} denied.'
     class: path-not-permitted
     object: '{port}'
     meaning: A port below 1024 needs root.
-    fix: Use 8888 inside.
+    fix: Use port 8888 inside the container.
     source: jupyter-server/jupyter_server jupyter_server/serverapp.py @9a4d6eea2
+    examples:
+      match:
+        - |
+          jupyter-1  | Permission to listen on port 80 denied.
   - match: 'No such file or directory: {path}'
     class: file-missing
     object: '{path}'

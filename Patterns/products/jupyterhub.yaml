@@ -28,8 +28,13 @@ rules:
     class: path-not-permitted
     object: '{folder}'
     meaning: The user of the hub may not write into this folder.
-    fix: 'Give {folder} to the user that the hub runs as.'
+    fix: 'Change the owner of {folder} to the user that the hub runs as.'
     source: jupyterhub/jupyterhub jupyterhub/app.py @2841153d
+    examples:
+      match:
+        - |
+          jupyterhub-1  | jupyterhub cannot create files in /srv/jupyterhub
+          jupyterhub-1 exited with code 1
   - match: 'Refusing to run JupyterHub with invalid cookie_secret_file. {file} error was: cookie_secret_file can be read or written by anybody'
     class: path-not-permitted
     object: '{file}'

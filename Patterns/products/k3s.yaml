@@ -23,9 +23,9 @@ rules:
   - match: 'bootstrap data already found and encrypted with different token'
     class: cluster-membership
     object: K3S_TOKEN
-    meaning: The data was made with another token.
+    meaning: The data was created with a different token.
     fix: Set K3S_TOKEN back to the first value; it is in server/token on the volume.
     source: k3s-io/k3s pkg/cluster
   - match: 'Failed to get system container stats for'
     role: noise
-    meaning: It works.
+    meaning: The service still works.

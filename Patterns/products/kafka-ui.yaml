@@ -14,7 +14,7 @@ rules:
   - match: 'Connection to node {id} (localhost/127.0.0.1:{port}) could not be established. Broker may not be available.'
     class: setting-invalid
     object: KAFKA_ADVERTISED_LISTENERS
-    meaning: The broker tells its clients to connect to localhost, which is another container for them.
+    meaning: The broker advertises localhost, which for its clients is not the broker's container.
     fix: At the broker, advertise one listener with its service name for containers and one with localhost for the host.
     source: kafbat/kafka-ui#817
   - match: "Application config isn't valid. Two clusters can't have the same name"
@@ -26,7 +26,7 @@ rules:
   - match: 'OAuth2 authentication is enabled but no providers specified.'
     class: setting-missing
     object: AUTH_OAUTH2_CLIENT
-    meaning: The login by OAuth2 has no provider.
+    meaning: OAuth2 authentication has no provider configured.
     fix: 'Configure auth: oauth2: client:.'
     source: kafbat/kafka-ui api/src/main/java/io/kafbat/ui/config/auth/OAuthSecurityConfig.java @ab8c9ceb
   - match: 'Dynamic file path is a directory, but should be a file path'
@@ -37,7 +37,7 @@ rules:
     source: kafbat/kafka-ui api/src/main/java/io/kafbat/ui/util/DynamicConfigOperations.java @ab8c9ceb
   - match: 'Authentication is disabled. Access will be unrestricted.'
     role: noise
-    meaning: A security hint; it runs.
+    meaning: A security notice; the service still runs.
   - match: 'Dynamic config file {} doesnt exist or is not readable'
     role: noise
     meaning: There are no saved settings yet.

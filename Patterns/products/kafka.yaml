@@ -13,7 +13,7 @@ rules:
   - match: 'Command [/usr/local/bin/dub ensure {variable}] FAILED'
     class: setting-missing
     object: '{variable}'
-    meaning: The Confluent image wants this variable before it starts.
+    meaning: The Confluent image requires this variable to start.
     fix: Set {variable} under environment:. For CLUSTER_ID, `docker compose -f {compose-file} run --rm --no-deps --entrypoint kafka-storage {service} random-uuid` makes one.
     source: seen in public reports
   - match: '{variable} environment variable not set'
@@ -43,7 +43,7 @@ rules:
   - match: "If process.roles contains the 'controller' role, the node id {} must be included in the set of voters controller.quorum.voters={voters}"
     class: setting-missing
     object: controller.quorum.voters
-    meaning: The node's own number is not in the list of voters.
+    meaning: The node's own ID is not in the list of voters.
     fix: Make KAFKA_NODE_ID one of the numbers in KAFKA_CONTROLLER_QUORUM_VOTERS (1@kafka:9093).
     source: apache/kafka core/src/main/scala/kafka/server/KafkaConfig.scala @1eb76443
   - match: 'Missing required configuration `zookeeper.connect` which has no default value.'
@@ -82,7 +82,7 @@ rules:
   - match: '{path} file not writable'
     class: path-not-permitted
     object: '{path}'
-    meaning: The start script must write the configuration into this folder, and may not.
+    meaning: The start script needs to write the configuration to this folder but lacks permission.
     fix: >-
       Mount your own settings at /mnt/shared/config, not at {path}. If the container is read-only or has another user,
       mount a named volume at {path} that this user owns.
@@ -101,7 +101,7 @@ rules:
   - match: 'Socket server failed to bind to {host}:{port}: {cause}'
     class: setting-invalid
     object: KAFKA_LISTENERS
-    meaning: KAFKA_LISTENERS names an address that is not one of this container.
+    meaning: KAFKA_LISTENERS contains an address that does not belong to this container.
     fix: Listen on 0.0.0.0 and put the name into KAFKA_ADVERTISED_LISTENERS.
     source: apache/kafka core/src/main/scala/kafka/network/SocketServer.scala @1eb76443
   - match: 'Shutdown broker because all log dirs in {path} have failed'
@@ -118,7 +118,7 @@ rules:
   - match: 'Replication factor: {} larger than available brokers:'
     class: limit-reached
     object: offsets.topic.replication.factor
-    meaning: A topic wants more copies than there are brokers; the internal ones want three by default.
+    meaning: A topic requires more replicas than there are brokers; internal topics require three by default.
     fix: With one broker set KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR and KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR to 1.
     source: apache/kafka server-common/src/main/java/org/apache/kafka/admin/AdminUtils.java @1eb76443
   - match: 'Connection to node {} ({host}/{}:{port}) could not be established. Node may not be available.'
@@ -215,7 +215,7 @@ rules:
       - match: 'Configured broker.id {id:int} doesn''t match stored broker.id'
         class: cluster-membership
         object: '{id}'
-        meaning: The number of this broker differs from the one in its data folder.
+        meaning: The ID of this broker differs from the one in its data folder.
         fix: Set KAFKA_BROKER_ID to the stored number.
         versions: "<4"
         source: apache/kafka KafkaServer.scala

@@ -12,7 +12,7 @@ rules:
   - match: 'NEXTAUTH_SECRET is not set'
     class: setting-missing
     object: NEXTAUTH_SECRET
-    meaning: The secret for the logins is missing.
+    meaning: The authentication secret is missing.
     fix: 'Set it in .env to the result of `openssl rand -base64 36`.'
     source: karakeep-app/karakeep packages/shared/config.ts @7ca5ee23
   - class: database-not-prepared
@@ -20,12 +20,12 @@ rules:
       - 'no such table: bookmarks'
       - 'no such table: tasks'
     object: DATA_DIR
-    meaning: Two parts of the program use different data folders, or the tables were never made.
+    meaning: Two components use different data folders, or the tables were never created.
     fix: Set DATA_DIR=/data and mount one volume there.
     source: karakeep-app/karakeep#568
   - match: "Browser connect on demand is enabled, won't proactively start the browser instance"
     role: noise
-    meaning: The settings ask for this.
+    meaning: As configured.
   - match: '[Crawler] Not defined in the server configuration BROWSER_COOKIE_PATH'
     role: noise
     meaning: Optional.

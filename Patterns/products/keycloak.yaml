@@ -31,7 +31,7 @@ rules:
   - match: 'build time options have values that differ from what is persisted'
     class: setting-invalid
     object: '--optimized'
-    meaning: Options that are fixed when the image is built were changed at the start.
+    meaning: Build-time options were changed at startup.
     fix: Remove --optimized from command:, or run kc.sh build with the same options in your image.
     source: seen in public reports
   - match: 'Key material not provided to setup HTTPS. Please configure your keys/certificates or start the server in development mode.'

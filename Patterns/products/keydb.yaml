@@ -23,7 +23,7 @@ rules:
   - match: 'Bad file format reading the append only file: make a backup of your AOF file, then use ./keydb-check-aof --fix'
     class: data-damaged
     object: appendonly.aof
-    meaning: The log of the writes is damaged.
+    meaning: The append-only file is corrupt.
     fix: Copy the file first, then run keydb-check-aof --fix on it; all writes after the first damaged one are lost.
     source: Snapchat/KeyDB src/aof.cpp @603ebb27
   - match: "Can't open the append-only file: {cause}"
@@ -35,7 +35,7 @@ rules:
   - match: 'Could not create server TCP listening socket {address}: {cause}'
     class: port-taken
     object: '{address}'
-    meaning: The address cannot be opened.
+    meaning: The server cannot bind to the address.
     fix: Free the port, or remove a bind line with an address that the container does not have.
     source: Snapchat/KeyDB src/server.cpp @603ebb27
   - match: 'WARNING overcommit_memory is set to 0!'

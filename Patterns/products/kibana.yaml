@@ -12,8 +12,12 @@ rules:
     class: connection-refused
     object: '{ip}:{port}'
     meaning: Elasticsearch does not answer; normal for a minute at the start, a fault if it persists.
-    fix: Look at the log of elasticsearch, usually it stopped; else correct ELASTICSEARCH_HOSTS.
+    fix: Check the elasticsearch log, since that service has usually stopped. Otherwise, correct ELASTICSEARCH_HOSTS.
     source: deviantony/docker-elk#995
+    examples:
+      match:
+        - |
+          kibana-1  | Unable to retrieve version information from Elasticsearch nodes. connect ECONNREFUSED 172.18.0.2:9200
   - match: 'Unable to retrieve version information from Elasticsearch nodes. getaddrinfo ENOTFOUND {host}'
     class: name-not-resolved
     object: '{host}'
@@ -23,7 +27,7 @@ rules:
   - match: 'Unable to retrieve version information from Elasticsearch nodes. socket hang up - Local: {}, Remote:'
     class: protocol-mismatch
     object: https
-    meaning: Kibana speaks http to a port that wants https.
+    meaning: Kibana is sending plain HTTP to a port that requires HTTPS.
     fix: Use https:// in ELASTICSEARCH_HOSTS and give the CA.
     source: sherifabdlnaby/elastdocker#101
   - match: 'Unable to retrieve version information from Elasticsearch nodes. security_exception: [security_exception] Reason: unable to authenticate user [{user}] for REST request'
@@ -35,9 +39,14 @@ rules:
   - match: 'Unable to complete saved object migrations for the [{index}] index'
     class: data-version
     object: '{index}'
-    meaning: The stored settings could not be moved to this version; the rest of the line says why.
-    fix: 'Correct what the rest of the line names, or use the version that wrote them again. A full disk of Elasticsearch also does this: look at its log.'
+    meaning: The saved objects could not be migrated to this version; the rest of the line says why.
+    fix: 'Correct what the rest of the line reports, or go back to the version that wrote them. A full Elasticsearch disk also causes this, so check its log.'
     source: seen in public reports
+    examples:
+      match:
+        - |
+          kibana-1  | Unable to complete saved object migrations for the [.kibana] index
+          kibana-1 exited with code 1
   - match: '[config validation of [elasticsearch].username]: value of "elastic" is forbidden'
     class: setting-invalid
     object: elasticsearch.username
@@ -65,7 +74,7 @@ rules:
   - match: 'Reason: missing authentication credentials'
     class: wrong-credentials
     object: ELASTICSEARCH_PASSWORD
-    meaning: Elasticsearch wants a login, but none is set.
+    meaning: Elasticsearch requires credentials, but none are set.
     fix: Set ELASTICSEARCH_USERNAME=kibana_system and ELASTICSEARCH_PASSWORD, or a service token.
     source: seen in public reports
   - class: tls
@@ -79,7 +88,7 @@ rules:
     match:
       - 'Generating a random key for xpack.security.encryptionKey'
       - 'Generating a random key for xpack.reporting.encryptionKey'
-    meaning: Logins and pending reports end at each restart until a fixed key is set.
+    meaning: Login sessions and pending reports are lost on each restart until a fixed key is set.
   - match: 'Chromium sandbox provides an additional layer of protection'
     role: noise
-    meaning: A hint on the making of reports.
+    meaning: A notice about report generation.

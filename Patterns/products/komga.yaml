@@ -12,20 +12,34 @@ rules:
     class: path-not-permitted
     object: '{path}'
     meaning: The folder of a library is not mounted or may not be read.
-    fix: 'Mount it at the same path as in the settings, readable for the user of user:.'
+    fix: "Mount it at the same path as in the settings, and make it readable by the user in the service's user: setting."
     source: gotson/komga komga/src/main/kotlin/org/gotson/komga/domain/service/FileSystemScanner.kt @cba53ed3
+    examples:
+      match:
+        - |
+          komga-1  | Folder is not accessible: /data/comics
   - match: '[SQLITE_CANTOPEN]'
     class: path-not-permitted
     object: database.sqlite
     meaning: The database cannot be opened.
-    fix: 'Give the mounted config folder to the user of user:, with all files in it.'
+    fix: "Change the owner of the mounted config folder and all its files to the user in the service's user: setting."
     source: xerial/sqlite-jdbc SQLiteErrorCode.java; gotson/komga komga/docker/Dockerfile.tpl and application.yml @cba53ed3
+    examples:
+      match:
+        - |
+          komga-1  | org.sqlite.SQLiteException: [SQLITE_CANTOPEN] Unable to open the database file
+          komga-1 exited with code 1
   - match: '[SQLITE_READONLY'
     class: path-not-permitted
     object: database.sqlite
     meaning: The database cannot be written.
-    fix: 'Give the mounted config folder to the user of user:, with all files in it.'
+    fix: "Change the owner of the mounted config folder and all its files to the user in the service's user: setting."
     source: xerial/sqlite-jdbc SQLiteErrorCode.java; gotson/komga komga/docker/Dockerfile.tpl and application.yml @cba53ed3
+    examples:
+      match:
+        - |
+          komga-1  | org.sqlite.SQLiteException: [SQLITE_READONLY_DIRECTORY] Process does not have permission to create a journal file in the same directory as the database
+          komga-1 exited with code 1
   - match: '[SQLITE_BUSY]'
     class: data-locked
     object: database.sqlite

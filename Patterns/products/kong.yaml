@@ -4,7 +4,7 @@ rules:
   - match: 'Database needs bootstrapping or is older than Kong'
     class: database-not-prepared
     object: kong migrations bootstrap
-    meaning: The database holds no tables of Kong yet.
+    meaning: The database has no Kong tables yet.
     fix: 'Prepare it once: `docker compose -f {compose-file} run --rm {service} kong migrations bootstrap`'
     source: Kong/kong kong/cmd/utils/migrations.lua @22246ef2
   - match: "New migrations available; run 'kong migrations up' to proceed"

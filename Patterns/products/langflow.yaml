@@ -14,4 +14,4 @@ rules:
     source: seen in public reports
   - match: 'Received SIGTERM signal. Performing graceful shutdown...'
     role: noise
-    meaning: Follows a stop.
+    meaning: Logged when the service is stopped.

@@ -1,4 +1,5 @@
 product: laravel-php-fpm
+title: Laravel or PHP-FPM
 images: [php, serversideup/php, laravelsail/php83-composer, bitnami/laravel]
 data:
   - {path: /var/www/html, read: true, note: 'uid: 33 (Debian) or 82 (Alpine)'}
@@ -11,14 +12,22 @@ rules:
     any-program: true
     object: APP_KEY
     meaning: The key is missing.
-    fix: If it has data, set APP_KEY to the old key, which decrypts them. For a new installation, make one with artisan key:generate --show.
+    fix: If the application has data, set APP_KEY to the old key, which decrypts it. For a new installation, generate one with artisan key:generate --show.
     source: laravel/framework src/Illuminate/Encryption/MissingAppKeyException.php @bd71b45fbb
+    examples:
+      match:
+        - |
+          laravel-php-fpm-1  | No application encryption key has been specified.
   - match: 'Unsupported cipher or incorrect key length.'
     class: setting-invalid
     object: APP_KEY
     meaning: The key has a wrong length.
-    fix: Copy the whole key with its beginning base64:.
+    fix: 'Copy the whole key, including its base64: prefix.'
     source: laravel/framework src/Illuminate/Encryption/Encrypter.php @bd71b45fbb
+    examples:
+      match:
+        - |
+          laravel-php-fpm-1  | Unsupported cipher or incorrect key length.
   - match: 'The MAC is invalid.'
     class: setting-invalid
     object: APP_KEY
@@ -29,8 +38,12 @@ rules:
     class: file-missing
     object: storage/framework/views
     meaning: The storage folders are missing, usually hidden by an empty volume.
-    fix: Create storage/framework/{views,cache,sessions} and give them to www-data.
+    fix: Create storage/framework/{views,cache,sessions} and make www-data their owner.
     source: laravel/framework src/Illuminate/View/Compilers/Compiler.php @bd71b45fbb
+    examples:
+      match:
+        - |
+          laravel-php-fpm-1  | Please provide a valid cache path.
   - match: 'Vite manifest not found at: {path}'
     class: file-missing
     object: public/build/manifest.json
@@ -52,9 +65,13 @@ rules:
   - match: 'The stream or file "{path}/storage/logs/laravel.log" could not be opened in append mode: Failed to open stream: Permission denied'
     class: path-not-permitted
     object: storage
-    meaning: The web user may not write below storage.
-    fix: Give storage and bootstrap/cache to www-data (33, or 82 on Alpine).
+    meaning: The web server's user cannot write inside the storage folder.
+    fix: Make www-data (33, or 82 on Alpine) the owner of storage and bootstrap/cache.
     source: Seldaek/monolog src/Monolog/Handler/StreamHandler.php @57eb1028; laravel/docs deployment.md @86077535
+    examples:
+      match:
+        - |
+          laravel-php-fpm-1  | The stream or file "/var/www/html/storage/logs/laravel.log" could not be opened in append mode: Failed to open stream: Permission denied
   - match: "unable to bind listening socket for address '{address}'"
     class: port-taken
     object: '{address}'
@@ -90,7 +107,7 @@ rules:
   - match: "Base table or view not found: 1146 Table '{table}' doesn't exist"
     class: database-not-prepared
     object: '{table}'
-    meaning: The tables were not made yet.
+    meaning: The tables have not been created yet.
     fix: 'Check that DB_DATABASE names the right database and back it up, then run the migrations: `docker compose -f {compose-file} exec {service} php artisan migrate --force`'
     source: seen in public reports
   - match: 'Nothing to migrate'

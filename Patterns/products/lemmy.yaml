@@ -8,12 +8,17 @@ rules:
   - match: 'Failed to load settings file{cause}'
     class: setting-invalid
     meaning: The settings file is missing or cannot be parsed.
-    fix: Correct the place that the line names; Lemmy reads /config/config.hjson.
+    fix: Correct the error at the reported location; Lemmy reads /config/config.hjson.
     source: LemmyNet/lemmy#1550
+    examples:
+      match:
+        - |
+          lemmy-1  | Failed to load settings file: ExpectedMapColon at 12:5
+          lemmy-1 exited with code 1
   - match: 'Hostname variable is not set!'
     class: setting-missing
     object: hostname
-    meaning: The settings have no name of the site.
+    meaning: The site's host name is not configured.
     fix: 'Set hostname: in config.hjson; it must not change later.'
     source: LemmyNet/lemmy crates/utils/src/settings/mod.rs @439734dd
   - match: 'Error connecting to postgres://{}: {cause}'

@@ -15,7 +15,7 @@ rules:
   - match: 'JwtStrategy requires a secret or key'
     class: setting-missing
     object: JWT_SECRET
-    meaning: The secret for the logins is missing.
+    meaning: The authentication secret is missing.
     fix: Set JWT_SECRET to a long random string; .env.example lists the other secrets.
     source: mikenicholson/passport-jwt lib/strategy.js
   - match: 'Invalid custom config file at {file}'
@@ -28,8 +28,13 @@ rules:
     class: setting-invalid
     object: librechat.yaml
     meaning: The file is not valid YAML.
-    fix: Correct its indents, and mount a file there and not a folder.
+    fix: Correct its indentation, and mount a file there, not a folder.
     source: danny-avila/LibreChat api/server/services/Config/loadCustomConfig.js
+    examples:
+      match:
+        - |
+          librechat-1  | Config file YAML format is invalid
+          librechat-1 exited with code 1
   - match: 'Failed to fetch the remote config file from {url}'
     class: peer-unreachable
     object: CONFIG_PATH
@@ -38,7 +43,7 @@ rules:
     source: danny-avila/LibreChat api/server/services/Config/loadCustomConfig.js
   - match: 'Custom config file missing or YAML format invalid.'
     role: noise
-    meaning: Without librechat.yaml it uses defaults; only where the file is mounted look at it.
+    meaning: Without librechat.yaml it uses defaults; check the file only if you mounted one.
   - match: 'Social logins are disabled.'
     role: noise
-    meaning: The settings or their defaults ask for this.
+    meaning: As configured, either explicitly or by default.

@@ -30,12 +30,12 @@ rules:
   - match: 'ERROR: /data/.env file does not exist. Please run the main container first'
     class: not-ready-yet
     object: /data/.env
-    meaning: The dispatcher started before the main container had made its settings.
+    meaning: The dispatcher started before the main container had written its settings.
     fix: Let it depend on the main container and mount the same /data in both.
     source: librenms/docker rootfs/etc/cont-init.d/05-svc-dispatcher.sh @548aab2c
   - match: 'ERROR: Table {table} does not exist on {host}'
     class: not-ready-yet
     object: '{table}'
-    meaning: The main container has not yet made the tables.
+    meaning: The main container has not created the tables yet.
     fix: Start the main container first; the dispatcher then works after a restart.
     source: librenms/docker rootfs/etc/cont-init.d/05-svc-dispatcher.sh @548aab2c

@@ -6,39 +6,69 @@ rules:
   - match: 'AppFolder {path} is not writable'
     class: path-not-permitted
     object: '{path}'
-    meaning: The user of PUID may not write to the config folder.
-    fix: 'Give the host folder to PUID:PGID.'
+    meaning: The user set by PUID cannot write to the config folder.
+    fix: 'Make PUID:PGID the owner of the host folder.'
     source: Lidarr/Lidarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @0501e615
+    examples:
+      match:
+        - |
+          lidarr-1  | AppFolder /config is not writable
+          lidarr-1 exited with code 1
   - match: 'Cannot create AppFolder, Access to the path {path} is denied'
     class: path-not-permitted
     object: '{path}'
-    meaning: The config folder cannot be made.
-    fix: 'Give the host folder of /config to PUID:PGID.'
+    meaning: The config folder cannot be created.
+    fix: 'Make PUID:PGID the owner of the host folder mounted at /config.'
     source: Lidarr/Lidarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @0501e615
+    examples:
+      match:
+        - |
+          lidarr-1  | Cannot create AppFolder, Access to the path /config is denied
+          lidarr-1 exited with code 1
   - match: 'This can happen if another instance of Lidarr is already running another application is using the same port (default: 8686) or the user has insufficient permissions'
     class: port-taken
     object: '8686'
     meaning: Port 8686 is already in use.
-    fix: Give each application of a shared network its own port.
+    fix: Use a different port for each application that shares the network namespace.
     source: Lidarr/Lidarr src/NzbDrone.Console/ConsoleApp.cs @0501e615
+    examples:
+      match:
+        - |
+          lidarr-1  | This can happen if another instance of Lidarr is already running another application is using the same port (default: 8686) or the user has insufficient permissions
+          lidarr-1 exited with code 1
   - match: '{file} is corrupt. Please delete the config file and Lidarr will recreate it.'
     class: data-damaged
     object: config.xml
     meaning: The settings file was truncated.
-    fix: Put back config.xml from the Backups folder; deleting it loses the API key and the login.
+    fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost. Deleting the file loses the API key and the login.
     source: Lidarr/Lidarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0501e615
+    examples:
+      match:
+        - |
+          lidarr-1  | /config/config.xml is corrupt. Please delete the config file and Lidarr will recreate it.
+          lidarr-1 exited with code 1
   - match: 'Lidarr does not have access to config file: {file}.'
     class: path-not-permitted
     object: '{file}'
     meaning: config.xml belongs to another user.
-    fix: 'Give the host folder of /config, with its files, to PUID:PGID.'
+    fix: 'Make PUID:PGID the owner of the host folder mounted at /config, including its files.'
     source: Lidarr/Lidarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0501e615
+    examples:
+      match:
+        - |
+          lidarr-1  | Lidarr does not have access to config file: /config/config.xml.
+          lidarr-1 exited with code 1
   - match: 'Database file: {file} is corrupt, restore from backup if available.'
     class: data-damaged
     object: '{file}'
     meaning: The SQLite database is malformed.
-    fix: Stop the container, keep a copy of {file}, and put back the newest database from /config/Backups.
+    fix: Stop the container, keep a copy of {file}, and put back the newest database from /config/Backups; changes since the backup are lost.
     source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
+    examples:
+      match:
+        - |
+          lidarr-1  | Database file: /config/lidarr.db is corrupt, restore from backup if available.
+          lidarr-1 exited with code 1
   - match: 'Failure to connect to Postgres DB, {count} retries remaining'
     class: connection-refused
     object: LIDARR__POSTGRES__HOST
@@ -49,8 +79,13 @@ rules:
     class: data-damaged
     object: lidarr.db
     meaning: The database is locked, damaged or newer; the inner exception tells which.
-    fix: Keep /config off network shares; restore a backup if it is malformed.
+    fix: Keep /config off network shares. If the database is malformed, copy it and then restore a backup; changes since the backup are lost.
     source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
+    examples:
+      match:
+        - |
+          lidarr-1  | Error creating main database: database disk image is malformed
+          lidarr-1 exited with code 1
   - match: 'Logging database is corrupt, attempting to recreate it automatically'
     role: noise
     meaning: Only the log database is recreated; the music data is another file.

@@ -18,13 +18,13 @@ rules:
   - match: '[next-auth][error][NO_SECRET]'
     class: setting-missing
     object: NEXTAUTH_SECRET
-    meaning: The secret for the logins is missing.
+    meaning: The authentication secret is missing.
     fix: Set NEXTAUTH_SECRET in .env to a long random string.
     source: nextauthjs/next-auth packages/next-auth/src/core/lib/assert.ts
   - match: '[next-auth][error][CLIENT_FETCH_ERROR]'
     class: setting-invalid
     object: NEXTAUTH_URL
-    meaning: The program cannot reach its own login address.
+    meaning: The application cannot reach its own authentication URL.
     fix: Set NEXTAUTH_URL to an address that also works inside the container; that of Linkwarden ends with /api/v1/auth.
     source: seen in public reports
   - match: 'Error indexing links: {cause}'

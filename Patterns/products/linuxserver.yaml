@@ -6,7 +6,7 @@ rules:
   - match: "/run belongs to uid {} instead of {}, has insecure and/or unworkable permissions, and we're lacking the privileges to fix it."
     class: path-not-permitted
     object: 'user:'
-    meaning: The container was started with another user than root, and s6 cannot prepare /run.
+    meaning: The container was started as a non-root user, and s6 cannot prepare /run.
     fix: >-
       If the image's README supports a non-root user, mount a tmpfs at /run with the options exec, uid and gid for that
       user. Otherwise decide whether to remove user: and set PUID and PGID: that runs the start scripts as root.
@@ -19,7 +19,7 @@ rules:
   - match: 'your container manager pre-mounts run with the incorrect noexec option, which s6-overlay cannot work with; expect /init to crash soon.'
     class: path-not-permitted
     object: /run
-    meaning: /run is mounted without the right to run programs.
+    meaning: /run is mounted without execute permission.
     fix: 'Add tmpfs: /run:exec (and mode 0755) to the service.'
     source: just-containers/s6-overlay layout/rootfs-overlay/package/admin/s6-overlay-@VERSION@/libexec/preinit
   - match: '/run is missing or not a directory'
@@ -44,13 +44,13 @@ rules:
     class: start-command-broken
     any-program: true
     object: 'init: true'
-    meaning: Another init holds process number 1.
+    meaning: Another init process is running as PID 1.
     fix: 'Remove init: true, pid: host and any entrypoint of your own from the service.'
     source: just-containers/s6-overlay-helpers src/s6-overlay-suexec/s6-overlay-suexec.c @8b791ec
   - match: '[migrations] {name}: failed with exit code {}, contact support'
     class: data-version
     object: '{name}'
-    meaning: A one-time change of the config volume failed and the start stops.
+    meaning: A one-time migration of the config volume failed, which aborts startup.
     fix: Keep a copy of /config, check that PUID may write there, and start again.
     source: linuxserver/docker-baseimage-alpine root/etc/s6-overlay/s6-rc.d/init-migrations/run @3.22-0e27f78e-ls12
   - match: '[env-init] cannot find secret in {variable}'
@@ -67,7 +67,7 @@ rules:
   - match: '**** The device {device} does not have group read/write permissions, attempting to fix inside the container. ****'
     class: device-missing
     object: '{device}'
-    meaning: The group of the GPU or other device may not use it on the host.
+    meaning: On the host, the group that owns the GPU or other device lacks permission to use it.
     fix: Give the group read and write permission to the device on the host if transcoding fails.
     source: linuxserver/docker-baseimage-alpine root/etc/s6-overlay/s6-rc.d/init-device-perms/run @3.22-0e27f78e-ls12
   - match: '[migrations] no migrations found'
@@ -75,7 +75,7 @@ rules:
     meaning: Normal.
   - match: '/var/run is not a symlink to /run, fixing it'
     role: noise
-    meaning: It is repaired by itself.
+    meaning: This is fixed automatically.
   - match: '**** permissions for {} are good ****'
     role: noise
     meaning: A success message that looks like a warning.

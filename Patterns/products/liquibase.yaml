@@ -9,13 +9,18 @@ rules:
     class: data-locked
     object: DATABASECHANGELOGLOCK
     meaning: An earlier run was killed and left its lock, or another instance migrates now.
-    fix: 'If none runs: liquibase release-locks, or set LOCKED to false in that table.'
+    fix: 'If no other instance is running, run liquibase release-locks, or set LOCKED to false in the lock table.'
     source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/lockservice/StandardLockService.java @nightly
+    examples:
+      match:
+        - |
+          liquibase-1  | Could not acquire change log lock.  Currently locked by migrate (172.18.0.3) since 1/5/26, 10:00 AM
+          liquibase-1 exited with code 1
   - match: 'Waiting for changelog lock....'
     class: data-locked
     any-program: true
     object: DATABASECHANGELOGLOCK
-    meaning: Somebody holds the lock; it is a fault if it repeats for minutes.
+    meaning: Another process holds the lock; this is a problem if it repeats for minutes.
     fix: Normal for a moment. If it repeats, check whether another program is migrating the database, or was killed while it did.
     source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/lockservice/StandardLockService.java @nightly
   - match: 'Validation Failed:'
@@ -38,8 +43,13 @@ rules:
     class: module-missing
     object: '{driver}'
     meaning: The JDBC driver is not in the image.
-    fix: Add it (the official image leaves out the one of MySQL in new versions).
+    fix: Add the driver (recent versions of the official image do not include the MySQL driver).
     source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/database/DatabaseFactory.java @nightly
+    examples:
+      match:
+        - |
+          liquibase-1  | Cannot find database driver: com.mysql.cj.jdbc.Driver
+          liquibase-1 exited with code 1
   - match: 'The file {path} was not found in the configured search path:'
     class: file-missing
     object: '{path}'

@@ -6,7 +6,7 @@ rules:
   - match: 'the database does not appear to be setup. Run --install.'
     class: database-not-prepared
     object: '--install'
-    meaning: The tables were never made.
+    meaning: The tables were never created.
     fix: 'Check that it points to the right database: the installation drops existing listmonk tables. Only on an empty one, run once: `docker compose -f {compose-file} run --rm {service} ./listmonk --install --idempotent --yes`'
     source: knadh/listmonk cmd/main.go @911e0b77
   - match: 'there are {count} pending database upgrade(s)'
@@ -35,8 +35,13 @@ rules:
     class: setting-invalid
     object: LISTMONK_ADMIN_PASSWORD
     meaning: Name or password of the first user is too short.
-    fix: Use at least 3 and 8 characters.
+    fix: Use at least 3 characters for the name and 8 for the password.
     source: knadh/listmonk cmd/install.go @911e0b77
+    examples:
+      match:
+        - |
+          listmonk-1  | LISTMONK_ADMIN_USER should be min 3 chars and LISTMONK_ADMIN_PASSWORD should be min 8 chars
+          listmonk-1 exited with code 1
   - match: 'error running migration {version}: {cause}'
     class: data-version
     object: '{version}'
@@ -50,7 +55,7 @@ rules:
     source: knadh/listmonk cmd/init.go @911e0b77
   - match: 'no superadmin user created. Visit webpage to create user.'
     role: noise
-    meaning: The first visitor makes the administrator.
+    meaning: The first visitor creates the administrator account.
   - match: 'skipping install as database appears to be already setup'
     role: noise
     meaning: The idempotent installation does this on each start.

@@ -28,15 +28,20 @@ rules:
   - match: 'A key_seed was given, but a key file already exists at `{file}`.'
     class: setting-invalid
     object: LLDAP_KEY_SEED
-    meaning: There are two sources for the key of the passwords.
+    meaning: The key that protects the passwords is configured in two ways.
     fix: 'Remove LLDAP_KEY_SEED where users exist already, so that {file} stays in use.'
     source: lldap/lldap server/src/configuration.rs @9cc54ab0
   - match: "The /data folder doesn't exist or cannot be written to."
     class: path-not-permitted
     object: /data
     meaning: The data folder cannot be written by the user of the container.
-    fix: Give the host folder of /data to that user, or use a named volume.
+    fix: Make that user the owner of the host folder mounted at /data, or use a named volume.
     source: lldap/lldap docker-entrypoint.sh @9cc54ab0
+    examples:
+      match:
+        - |
+          lldap-1  | The /data folder doesn't exist or cannot be written to.
+          lldap-1 exited with code 1
   - match: 'Restart the server without --force-update-private-key or --force-ldap-user-pass-reset to continue.'
     class: setting-invalid
     object: LLDAP_FORCE_LDAP_USER_PASS_RESET
@@ -47,14 +52,24 @@ rules:
     class: data-version
     object: users.db
     meaning: A newer LLDAP has written this database.
-    fix: Use the newer image again, or restore the copy from before the upgrade.
+    fix: Use the newer image again. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
     source: lldap/lldap crates/sql-backend-handler/src/sql_migrations.rs @9cc54ab0
+    examples:
+      match:
+        - |
+          lldap-1  | DB version downgrading is not supported
+          lldap-1 exited with code 1
   - match: '[entrypoint] Config file is not readable.'
     class: path-not-permitted
     object: /data/lldap_config.toml
     meaning: The settings file belongs to another user.
-    fix: 'Give /data, with its files, to UID:GID of the container.'
+    fix: "Make the container's UID:GID the owner of /data, including its files."
     source: lldap/lldap docker-entrypoint.sh @9cc54ab0
+    examples:
+      match:
+        - |
+          lldap-1  | [entrypoint] Config file is not readable.
+          lldap-1 exited with code 1
   - match: 'Could not find an admin user, trying to create the user "admin"'
     role: noise
     meaning: Normal at the first start.
@@ -63,4 +78,4 @@ rules:
     meaning: It is ignored; perhaps a typo.
   - match: 'WARNING: A key_seed was given, we will ignore the key_file'
     role: noise
-    meaning: The settings ask for this.
+    meaning: As configured.

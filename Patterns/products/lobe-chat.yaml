@@ -28,18 +28,22 @@ rules:
   - match: 'DNS Error: Could not resolve {host}. Check DNS server'
     class: name-not-resolved
     object: '{host}'
-    meaning: The host of the proxy is not known here.
+    meaning: The proxy's host name cannot be resolved.
     fix: Correct PROXY_URL or put both on one network.
     source: lobehub/lobe-chat scripts/serverLauncher/startServer.js @09bb3a54
   - match: 'TLS Check: Error for {host}. Details: {cause}'
     class: tls
     object: '{host}'
-    meaning: The https address of the storage or of the login cannot be checked.
-    fix: Mount the authority of its certificate at /etc/ssl/certs/ca-certificates.crt.
+    meaning: The TLS check failed for the HTTPS URL of the storage or authentication service.
+    fix: Mount its CA certificate as a separate file, and set NODE_EXTRA_CA_CERTS to that path.
     source: lobehub/lobe-chat scripts/serverLauncher/startServer.js @09bb3a54
+    examples:
+      match:
+        - |
+          lobe-chat-1  | TLS Check: Error for s3.example.com. Details: self-signed certificate
   - match: 'TLS Check: No URL provided. Skipping TLS check.'
     role: noise
     meaning: There is no storage to check.
   - match: 'TLS Check: Non-HTTPS protocol'
     role: noise
-    meaning: Plain http inside a stack is ordinary.
+    meaning: Plain HTTP inside a stack is normal.

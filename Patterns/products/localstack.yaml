@@ -8,6 +8,6 @@ rules:
   - match: 'License activation failed'
     class: wrong-credentials
     object: LOCALSTACK_AUTH_TOKEN
-    meaning: This version wants a token of an account.
+    meaning: This version requires an account token.
     fix: Set LOCALSTACK_AUTH_TOKEN, or use an older tag of localstack/localstack.
     source: seen in public reports

@@ -16,7 +16,7 @@ rules:
     source: elastic/logstash logstash-core/locales/en.yml @5e535656
   - match: 'Failed to execute action{cause}'
     class: setting-invalid
-    meaning: The pipeline could not be created; the message behind it gives line and column of the first wrong word.
+    meaning: The pipeline could not be created; the rest of the message gives the line and column of the first invalid token.
     fix: Correct that line; test with --config.test_and_exit.
     source: elastic/logstash logstash-core/lib/logstash/agent.rb @5e535656
   - match: "Could not find any plugin type named '{type}'"
@@ -45,8 +45,13 @@ rules:
     class: port-taken
     object: '{port}'
     meaning: The API port is taken in this network namespace.
-    fix: Change api.http.port or leave host networking.
+    fix: Change api.http.port or stop using host networking.
     source: elastic/logstash logstash-core/locales/en.yml @5e535656
+    examples:
+      match:
+        - |
+          logstash-1  | Logstash tried to bind to port 9600, but the port is already in use.
+          logstash-1 exited with code 1
   - match: 'Failed to read pipelines yaml file. Location: {path}'
     class: file-missing
     object: pipelines.yml
@@ -56,8 +61,13 @@ rules:
   - match: 'The given configuration is invalid. Reason: {cause}'
     class: setting-invalid
     meaning: The pipeline text has an error.
-    fix: Correct it at the place that is named.
+    fix: Correct the error at the reported location.
     source: elastic/logstash logstash-core/locales/en.yml @5e535656
+    examples:
+      match:
+        - |
+          logstash-1  | The given configuration is invalid. Reason: Expected one of "input", "filter", "output" at line 1, column 1
+          logstash-1 exited with code 1
   - match: 'Your settings are invalid. Reason: {cause}'
     class: setting-invalid
     meaning: logstash.yml or an environment variable has a bad value.

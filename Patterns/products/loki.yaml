@@ -27,7 +27,7 @@ rules:
   - match: 'CONFIG ERROR: invalid compactor config: compactor.delete-request-store should be configured when retention is enabled'
     class: setting-invalid
     object: compactor
-    meaning: Deleting old logs is on but has no store for its marks.
+    meaning: Deleting old logs (retention) is enabled, but no store is configured for delete requests.
     fix: 'Add compactor.delete_request_store: filesystem.'
     versions: ">=3.0"
     source: grafana/loki pkg/compactor/config.go @65e30f84
@@ -58,14 +58,14 @@ rules:
   - match: 'Ingester not ready: waiting for {} after being ready'
     class: not-ready-yet
     object: ring
-    meaning: The page /ready says this for 15 seconds.
+    meaning: The /ready endpoint reports this for 15 seconds.
     fix: Wait; give the health check a start_period.
     source: grafana/loki pkg/ingester/ingester.go @65e30f84
   - match: 'too many unhealthy instances in the ring'
     class: cluster-membership
     any-program: true
     object: ring
-    meaning: Loki does not find enough healthy members, often its own old entry after a restart.
+    meaning: Loki cannot find enough healthy ring members, often because of its own stale entry after a restart.
     fix: 'For a single container set replication_factor: 1 and kvstore: store: inmemory in common: ring:.'
     source: grafana/loki vendor/github.com/grafana/dskit/ring/ring.go @65e30f84
   - match: 'per-user streams limit exceeded'

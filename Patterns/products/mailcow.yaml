@@ -4,7 +4,7 @@ rules:
   - match: 'Cannot match your IP {ip} against hostname {host} (DNS returned {other})'
     class: name-not-resolved
     object: '{host}'
-    meaning: 'The name {host} does not lead to this server, so there is no certificate for it.'
+    meaning: 'The name {host} does not resolve to this server, so there is no certificate for it.'
     fix: >-
       Point the A and AAAA records of {host} to this server's public address, and remove records for addresses that it
       does not have.
@@ -17,7 +17,7 @@ rules:
   - match: 'record with IP {ip}, but HTTP validation failed'
     class: peer-unreachable
     object: '{ip}'
-    meaning: Port 80 does not lead from outside to this server, so there is no certificate.
+    meaning: This server is not reachable from outside on port 80, so there is no certificate.
     fix: >-
       Forward port 80 to nginx-mailcow. Behind a router, enable NAT reflection so that the server can reach its own
       public address.
@@ -30,15 +30,23 @@ rules:
   - match: "Failed to obtain certificate {name} for domains '{domains}'"
     class: tls
     object: '{domains}'
-    meaning: Let's Encrypt gave no certificate; the lines before it say why.
-    fix: Correct what they name; after five failures in an hour it makes you wait.
+    meaning: Let's Encrypt did not issue a certificate; the preceding lines say why.
+    fix: Correct what those lines report; after five failures in an hour, you are rate-limited and must wait.
     source: mailcow/mailcow-dockerized data/Dockerfiles/acme/obtain-certificate.sh @06424670
+    examples:
+      match:
+        - |
+          mailcow-1  | Failed to obtain certificate /var/lib/acme/mail.example.com/cert.pem for domains 'mail.example.com'
   - match: 'Certificate and key hashes do not match!'
     class: tls
     object: key.pem
-    meaning: Certificate and key do not belong together.
-    fix: Put back the pair that belongs together in data/assets/ssl.
+    meaning: The certificate and key do not match.
+    fix: Restore the matching certificate and key in data/assets/ssl.
     source: mailcow/mailcow-dockerized data/Dockerfiles/acme/functions.sh @06424670
+    examples:
+      match:
+        - |
+          mailcow-1  | Certificate and key hashes do not match!
   - match: 'Tried to upgrade MySQL and failed, giving up'
     class: data-version
     object: mysql-mailcow
@@ -49,8 +57,13 @@ rules:
     class: kernel-setting
     object: netfilter-mailcow
     meaning: Another program removed the rules of the firewall.
-    fix: Restart netfilter-mailcow after each reload of the host's firewall, or keep that one from deleting foreign chains.
+    fix: Restart netfilter-mailcow after each reload of the host's firewall, or keep that firewall from deleting other programs' chains.
     source: mailcow/mailcow-dockerized data/Dockerfiles/netfilter/modules/IPTables.py @06424670
+    examples:
+      match:
+        - |
+          mailcow-1  | MAILCOW target not found, restarting container
+          mailcow-1 exited with code 1
   - match: 'Could not get mysql-mailcow container id... trying again'
     role: noise
     meaning: Normal while the stack starts.
@@ -59,4 +72,4 @@ rules:
     meaning: A custom certificate is in use.
   - match: 'more attempts in the next {} seconds until'
     role: noise
-    meaning: It counts failed logins of strangers.
+    meaning: It is counting failed logins from unknown clients.

@@ -8,7 +8,7 @@ rules:
   - match: '[db] open {file}: {cause}'
     class: path-not-permitted
     object: '{file}'
-    meaning: The file of the messages cannot be made.
+    meaning: The message database file cannot be created.
     fix: Mount a folder there that the user of the container may write. Without MP_DATABASE it starts too, but deletes its messages at each stop.
     source: axllent/mailpit internal/storage/database.go @408b30d5
   - match: '[ui] HTTP password file not found or readable: {file}'

@@ -10,7 +10,7 @@ rules:
   - match: 'Setting hostname/domainname is required'
     class: setting-missing
     object: hostname
-    meaning: The container has no full host name.
+    meaning: The container has no fully qualified host name.
     fix: 'Set hostname: mail.example.com for the service.'
     source: docker-mailserver/docker-mailserver target/scripts @c9b015dd
   - match: 'because no accounts were provided - Dovecot could not be started'
@@ -22,9 +22,14 @@ rules:
   - match: 'Missing expected file(s): {file}'
     class: file-missing
     object: '{file}'
-    meaning: A file of the certificate is not there.
-    fix: Mount the certificate as SSL_TYPE says, and check that links in it lead to files that are mounted too.
+    meaning: A certificate file is missing.
+    fix: Mount the certificate as SSL_TYPE requires, and check that the targets of any symlinks are mounted too.
     source: docker-mailserver/docker-mailserver target/scripts @c9b015dd
+    examples:
+      match:
+        - |
+          mailserver-1  | Missing expected file(s): /tmp/ssl/cert.pem
+          mailserver-1 exited with code 1
   - match: 'Environment Variable: {variable} is not set!'
     class: setting-missing
     object: '{variable}'

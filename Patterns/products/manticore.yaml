@@ -9,14 +9,24 @@ rules:
     class: path-not-permitted
     object: /var/lib/manticore
     meaning: The data folder cannot be written.
-    fix: Give the mounted folder to the user manticore of the image.
+    fix: Make the image's manticore user the owner of the mounted folder.
     source: manticoresoftware/manticoresearch src/searchd.cpp @e790cb57
+    examples:
+      match:
+        - |
+          manticore-1  | The directory Manticore starts from must be writable for the daemon, error: Permission denied
+          manticore-1 exited with code 1
   - match: "failed to lock pid file '{file}': {cause} (searchd already running?)"
     class: data-locked
     object: '{file}'
     meaning: Another searchd runs in the same container.
-    fix: Start searchd only once. The image starts it by itself, so take a second start out of the command or script.
+    fix: Start searchd only once. The image starts it automatically, so remove any second invocation from the command or script.
     source: manticoresoftware/manticoresearch src/searchd.cpp @e790cb57
+    examples:
+      match:
+        - |
+          manticore-1  | failed to lock pid file '/var/run/manticore/searchd.pid': Resource temporarily unavailable (searchd already running?)
+          manticore-1 exited with code 1
   - match: "'searchd' config section not found in '{file}'"
     class: setting-missing
     object: '{file}'
@@ -32,9 +42,9 @@ rules:
   - match: 'listen() failed with EADDRINUSE.'
     class: port-taken
     object: listen
-    meaning: A port of the option listen is in use.
+    meaning: A port in the listen option is already in use.
     fix: Free it or set another one.
     source: manticoresoftware/manticoresearch src/searchd.cpp @e790cb57
   - match: "Backup is available for restore, but it's being skipped"
     role: noise
-    meaning: There are data already.
+    meaning: Data already exists.

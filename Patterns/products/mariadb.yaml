@@ -26,13 +26,13 @@ rules:
       - 'The error means mariadbd does not have the access rights to the directory'
       - 'The error means mysqld does not have the access rights to the directory'
     object: /var/lib/mysql
-    meaning: Files in the data folder do not belong to the user of the server.
+    meaning: Files in the data folder are not owned by the user that the server runs as.
     fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
     source: seen in public reports; MariaDB/mariadb-docker docker-entrypoint.sh @1b6429ba
   - match: 'InnoDB: Upgrade after a crash is not supported. The redo log was created with MariaDB {version}.'
     class: data-version
     object: '{version}'
-    meaning: The older server was killed, and its log cannot be read by the newer one.
+    meaning: The older server was killed, and its redo log cannot be read by the newer one.
     fix: 'Go back to the tag of the version that is named, let it start, stop it cleanly (stop_grace_period: 1m), then upgrade. Deleting ib_logfile0 can lose data.'
     source: MariaDB/mariadb-docker#456; MariaDB/server, InnoDB's recovery of the redo log
   - match: 'InnoDB: Unable to lock ./ibdata1 error: 11'
@@ -44,7 +44,7 @@ rules:
   - match: "Can't lock aria control file '{path}' for exclusive use"
     class: data-locked
     object: '{path}'
-    meaning: Another server already uses this data folder, or an old one has not ended yet.
+    meaning: Another server already uses this data folder, or an old one has not exited yet.
     fix: Let only one container mount this volume; stop the other one.
     source: seen in public reports
   - match: 'Aria recovery failed. Please run aria_chk -r on all Aria tables'
@@ -57,8 +57,13 @@ rules:
     class: database-not-prepared
     object: mysql.{table}
     meaning: 'The system tables are missing: the first start was interrupted, or a wrong or half-empty folder is mounted.'
-    fix: 'Look into the volume first. If it holds data of yours, copy it and restore a backup. If the first start was interrupted, mount a new volume: the image initialises only a folder that has no mysql folder in it.'
+    fix: 'Look into the volume first. If it holds data of yours, copy it and restore a backup; changes since the backup are lost. If the first start was interrupted, mount a new volume: the image initialises only a folder that has no mysql folder in it.'
     source: AzuraCast/AzuraCast#6307; docker-library/docs mariadb/content.md @c4a9ba41
+    examples:
+      match:
+        - |
+          mariadb-1  | Can't open and lock privilege tables: Table 'mysql.db' doesn't exist
+          mariadb-1 exited with code 1
   - match: 'skipped due to $MARIADB_AUTO_UPGRADE{cause}'
     class: database-not-prepared
     object: MARIADB_AUTO_UPGRADE
@@ -80,7 +85,7 @@ rules:
   - match: "Access denied for user '{user}'@'{host}' (using password: {yes_or_no})"
     class: wrong-credentials
     object: '{user}'
-    meaning: The password does not match what is stored in the volume, or that user may not come from that host.
+    meaning: The password does not match what is stored in the volume, or that user may not connect from that host.
     fix: 'The MARIADB_ variables only apply on the first start: change the password in SQL, or give the client the old one.'
     source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
   - class: data-damaged
@@ -88,7 +93,7 @@ rules:
       - 'InnoDB: Missing FILE_CHECKPOINT'
       - 'InnoDB: Missing MLOG_CHECKPOINT'
     object: ib_logfile0
-    meaning: The log of the last changes is damaged, usually after a hard stop or a copy of a running database.
+    meaning: The redo log is damaged, usually after a hard stop or a copy of a running database.
     fix: Stop the server and copy the volume before you try any repair. Do not delete ib_logfile0.
     source: seen in public reports
   - match: 'Cannot allocate memory for the buffer pool'
@@ -114,7 +119,7 @@ rules:
       - 'ERROR 1062 (23000) at line {line}: '
       - 'ERROR 1146 (42S02) at line {line}: '
     object: /docker-entrypoint-initdb.d
-    meaning: A script of the first start failed at that line, so the database is only half prepared; it is not tried again on later starts.
+    meaning: An init script failed at that line, so the database is only partly initialised. The script is not run again on later starts.
     fix: 'Correct the script, then run the rest of it by hand: the image runs its scripts only at the first start.'
     source: seen in public reports
   - match: 'unable to change ownership of {}, functionality unavailable to MariaDB'
@@ -125,22 +130,24 @@ rules:
     meaning: Normal on a folder that never was upgraded.
   - match: 'Starting temporary server'
     role: noise
-    meaning: 'First start: a private server runs the init scripts, then the public one follows.'
+    meaning: 'On the first start, a temporary server runs the init scripts before the real server starts.'
   - match: 'MariaDB init process done. Ready for start up.'
     role: noise
-    meaning: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
+    meaning: Initialisation has finished. The server starts only after this line, so it may not be accepting connections yet.
   - match: '(This connection closed normally without authentication)'
     role: noise
     meaning: A health check or port probe opened a connection and closed it.
   - match: 'io_uring_queue_init() failed with'
     role: noise
-    meaning: The kernel does not allow this way to read files; the server uses another one.
-  - match: 'InnoDB: liburing disabled: falling back to innodb_use_native_aio=OFF'
+    meaning: The kernel does not allow io_uring, so the server uses another I/O method.
+  - match:
+      - 'InnoDB: liburing disabled: falling back to innodb_use_native_aio=OFF'
+      - 'create_uring failed: falling back to libaio'
     role: noise
-    meaning: The server uses another way to read files.
+    meaning: The server falls back to another I/O method.
   - match: '''user'' entry ''root@{}'' ignored in --skip-name-resolve mode'
     role: noise
-    meaning: The first start makes an account for the host name of the container, which nobody uses.
+    meaning: The first start creates an account for the container's host name. That account is not used.
   - match: 'You need to use --log-bin to make --expire-logs-days or --binlog-expire-logs-seconds work'
     role: noise
     meaning: A setting without effect.
@@ -455,7 +462,7 @@ rules:
         - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
 
   - id: mariadb/setting-unknown
-    title: 'The database does not know a setting'
+    title: 'The database does not recognise a setting'
     severity: error
     match:
       - 'unknown variable ''{variable}'''

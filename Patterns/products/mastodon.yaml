@@ -39,7 +39,7 @@ rules:
   - match: 'Blocked hosts: {host}'
     class: refused-by-policy
     object: LOCAL_DOMAIN
-    meaning: The request's host name is not the one of the site.
+    meaning: The request's host name does not match the site's domain.
     fix: Set LOCAL_DOMAIN, WEB_DOMAIN or ALTERNATE_DOMAINS, and let the proxy pass the Host header.
     source: rails/rails actionpack/lib/action_dispatch/middleware/host_authorization.rb @2a2db1e8d6d
   - match: 'Sidekiq: Upgrade to Sidekiq Pro for more features and support'

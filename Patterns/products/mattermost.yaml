@@ -12,8 +12,13 @@ rules:
     class: path-not-permitted
     object: /mattermost/config
     meaning: The mounted folders belong to another user.
-    fix: Give the mounted folders to the user in user:, or to 2000:2000 if none is set.
+    fix: Change the owner of the mounted folders to the user set in user:, or to 2000:2000 if none is set.
     source: seen in public reports
+    examples:
+      match:
+        - |
+          mattermost-1  | open /mattermost/config/config.json: permission denied
+          mattermost-1 exited with code 1
   - match: 'Failed to ping DB, server will exit.'
     class: connection-refused
     object: MM_SQLSETTINGS_DATASOURCE
@@ -28,8 +33,13 @@ rules:
   - match: 'Error while checking DB version.'
     class: protocol-mismatch
     meaning: The database server is too old.
-    fix: Use a newer PostgreSQL (move the data with dump and restore).
+    fix: Back up the database with a dump, then restore it into a newer PostgreSQL on a new volume.
     source: mattermost/mattermost server/channels/store/sqlstore/store.go @013ae5348128; PostgreSQL manual, Upgrading a PostgreSQL Cluster
+    examples:
+      match:
+        - |
+          mattermost-1  | Error while checking DB version.
+          mattermost-1 exited with code 1
   - match: 'Error while checking DB collation.'
     class: setting-invalid
     meaning: Tables have different collations (MySQL).
@@ -38,7 +48,7 @@ rules:
   - match: 'Failed to open SQL connection to err.'
     class: setting-invalid
     object: MM_SQLSETTINGS_DATASOURCE
-    meaning: The data source cannot be read.
+    meaning: The data source (connection string) cannot be parsed.
     fix: Percent-encode special characters of the password.
     source: mattermost/mattermost server/channels/store/sqlstore/store.go @013ae5348128
   - match: 'Pinging SQL'

@@ -8,7 +8,7 @@ rules:
   - match: 'ENV:{name} is not set.'
     class: setting-missing
     object: '{name}'
-    meaning: A variable that must be given is not.
+    meaning: A required variable is not set.
     fix: 'Set {name} for this service.'
     source: mautic/docker-mautic common/startup/check_environment_variables.sh @d9849f6c
   - match: 'MySQL response contained error: {cause}'
@@ -38,13 +38,18 @@ rules:
   - match: 'Error: Permissions for {user} could not be set on {path}.'
     class: path-not-permitted
     object: '{path}'
-    meaning: The folder cannot be given to the web server's user.
-    fix: 'Give {path} to {user} on the host, and do not mount it read-only.'
+    meaning: The folder's owner cannot be changed to the web server's user.
+    fix: 'Make {user} the owner of {path} on the host, and do not mount it read-only.'
     source: mautic/docker-mautic common/startup/check_volumes_exist_ownership.sh @d9849f6c
+    examples:
+      match:
+        - |
+          mautic-1  | Error: Permissions for www-data could not be set on /var/www/html/config.
+          mautic-1 exited with code 1
   - match: 'Error: {path} does not exist or is not a directory.'
     class: file-missing
     object: '{path}'
-    meaning: A folder that must be there is not.
+    meaning: A required folder is missing.
     fix: 'Mount a volume or folder at {path}.'
     source: mautic/docker-mautic common/startup/check_volumes_exist_ownership.sh @d9849f6c
   - match: 'MySQL is not ready yet, waiting...'

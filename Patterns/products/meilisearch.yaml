@@ -10,8 +10,13 @@ rules:
   - match: 'Your database version ({old}) is incompatible with your current engine version ({new}).'
     class: data-version
     meaning: The data was made by an older version, and is not upgraded automatically.
-    fix: Start once with --experimental-dumpless-upgrade (--upgrade-db in newer versions) after a copy, or make a dump with the old version and import it. Deleting the folder loses the data.
+    fix: Start once with --experimental-dumpless-upgrade (--upgrade-db in newer versions) after copying the data, or make a dump with the old version and import it. Deleting the folder loses the data.
     source: meilisearch/meilisearch crates/meilisearch-types/src/versioning.rs @5cb2f2e9
+    examples:
+      match:
+        - |
+          meilisearch-1  | Your database version (1.8.3) is incompatible with your current engine version (1.12.0).
+          meilisearch-1 exited with code 1
   - match: 'Database version {old} is higher than the Meilisearch version {new}. Downgrade is not supported'
     class: data-version
     meaning: The image was downgraded.
@@ -20,26 +25,39 @@ rules:
   - match: 'The master key must be at least {} bytes in a production environment.'
     class: setting-missing
     object: MEILI_MASTER_KEY
-    meaning: MEILI_ENV=production wants a long key.
+    meaning: MEILI_ENV=production requires a longer master key.
     fix: Set MEILI_MASTER_KEY with 16 bytes or more.
     source: meilisearch/meilisearch crates/meilisearch/src/main.rs @5cb2f2e9
   - match: 'Version file is corrupted and thus Meilisearch is unable to determine the version of the database.'
     class: data-damaged
     object: VERSION
     meaning: The file VERSION is empty or missing, usually after a full disk or a wrong mount.
-    fix: Mount the right folder; restore a copy.
+    fix: Check that the right folder is mounted. If it is, copy it and then restore a backup; changes since the backup are lost.
     source: meilisearch/meilisearch crates/meilisearch-types/src/versioning.rs @5cb2f2e9
+    examples:
+      match:
+        - |
+          meilisearch-1  | Version file is corrupted and thus Meilisearch is unable to determine the version of the database.
+          meilisearch-1 exited with code 1
   - match: 'The provided API key is invalid.'
     class: wrong-credentials
     meaning: The client uses an unknown key.
-    fix: Use the master key or one made from it; they change with the master key.
+    fix: Use the master key or an API key derived from it. Derived keys change when the master key changes.
     source: meilisearch/meilisearch crates/meilisearch/src/extractors/authentication/error.rs @5cb2f2e9
+    examples:
+      match:
+        - |
+          meilisearch-1  | The provided API key is invalid.
   - match: 'The Authorization header is missing. It must use the bearer authorization method.'
     class: wrong-credentials
     object: Authorization
     meaning: The client sent no key.
-    fix: Add Authorization.
+    fix: Add the Authorization header.
     source: meilisearch/meilisearch crates/meilisearch/src/extractors/authentication/error.rs @5cb2f2e9
+    examples:
+      match:
+        - |
+          meilisearch-1  | The Authorization header is missing. It must use the bearer authorization method.
   - match: 'Permission denied (os error 13)'
     class: path-not-permitted
     object: /meili_data
@@ -49,7 +67,7 @@ rules:
   - match: 'Index `{index}` not found.'
     class: database-not-prepared
     object: '{index}'
-    meaning: The client searches an index that was not made yet.
+    meaning: The client searches an index that has not been created yet.
     fix: Check the name of the index. If it is new, create it by adding its documents.
     source: meilisearch/meilisearch crates/index-scheduler/src/error.rs @5cb2f2e9
     examples:
@@ -65,4 +83,4 @@ rules:
     source: output of Meilisearch 1.5.1
   - match: 'No master key was found. The server will accept unidentified requests.'
     role: noise
-    meaning: A test system.
+    meaning: Expected on a test system.

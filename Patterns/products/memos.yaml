@@ -11,24 +11,32 @@ rules:
     class: data-version
     object: '{found}'
     meaning: A newer Memos has written this database.
-    fix: Use the newer image again, or restore the copy from before the upgrade.
+    fix: Use the newer image again. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
     source: usememos/memos store/migrator.go @76a76292
+    examples:
+      match:
+        - |
+          memos-1  | cannot downgrade schema version from 0.25.1 to 0.24.2
+          memos-1 exited with code 1
   - match: 'is not writable, using current directory'
     class: path-not-permitted
     object: /var/opt/memos
-    meaning: The data folder cannot be written, so notes go to a place that is lost with the container.
-    fix: 'Give the mounted folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:10001 /var/opt/memos`'
+    meaning: The data folder is not writable, so notes are stored in a location that is lost with the container.
+    fix: 'Make the container''s user the owner of the mounted folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:10001 /var/opt/memos`'
     source: usememos/memos internal/profile/profile.go @76a76292
+    examples:
+      match:
+        - |
+          memos-1  | WARN /var/opt/memos is not writable, using current directory
   - match: 'unable to access data folder {path}: {cause}'
     class: path-not-permitted
     object: '{path}'
-    meaning: The data folder is not there or may not be entered.
+    meaning: The data folder is missing or not accessible.
     fix: Copy the data out of the container first. Then mount a volume with it at /var/opt/memos.
     source: usememos/memos internal/profile/profile.go @76a76292
   - match: 'failed to migrate database: {cause}'
     class: data-version
     meaning: The tables cannot be migrated to this version.
-    fix: Put back the copy of the data folder and the earlier image, and read the rest of the line.
     source: usememos/memos cmd/memos/main.go @76a76292
   - match: 'failed to create database driver: {cause}'
     class: connection-refused
@@ -39,6 +47,6 @@ rules:
   - match: 'both MEMOS_DSN and MEMOS_DSN_FILE are set'
     class: setting-invalid
     object: MEMOS_DSN
-    meaning: Both ways of giving the address exclude each other.
+    meaning: MEMOS_DSN and MEMOS_DSN_FILE cannot both be set.
     fix: Keep one of them.
     source: usememos/memos scripts/entrypoint.sh @76a76292

@@ -20,6 +20,6 @@ rules:
   - match: 'disconnected from etcd and exited'
     class: peer-unreachable
     object: etcd
-    meaning: 'The lease in etcd ran out: slow disk, a paused machine, or too little memory.'
+    meaning: 'The etcd lease expired because of a slow disk, a paused machine, or too little memory.'
     fix: Put etcd on a fast disk; let the service restart by itself.
     source: milvus-io/milvus#31175

@@ -23,8 +23,13 @@ rules:
     class: setting-invalid
     object: TYPE
     meaning: The kind of server is unknown.
-    fix: Use one of the list that follows.
+    fix: Use one of the types listed next in the log.
     source: itzg/docker-minecraft-server scripts/start-configuration @f61f7219
+    examples:
+      match:
+        - |
+          minecraft-1  | Invalid TYPE: 'PAPERMC'
+          minecraft-1 exited with code 1
   - match: 'Failed to install vanilla Minecraft version {version}'
     class: setting-invalid
     object: VERSION
@@ -34,7 +39,7 @@ rules:
   - match: 'World file/directory {path} is missing'
     class: file-missing
     object: '{path}'
-    meaning: The world to begin with is not there.
+    meaning: The initial world is missing.
     fix: Mount it or correct WORLD.
     source: itzg/docker-minecraft-server scripts/start-setupWorld @f61f7219
   - match: 'could not locate path that contains java'
@@ -73,10 +78,10 @@ rules:
     meaning: Normal.
   - match: "Can't keep up! Is the server overloaded?"
     role: noise
-    meaning: It is slow for a moment.
+    meaning: The server is lagging temporarily.
   - match: 'SERVER IS RUNNING IN OFFLINE/INSECURE MODE'
     role: noise
-    meaning: online-mode is off; that is a choice.
+    meaning: online-mode is turned off in the configuration.
   - match: 'Ambiguity between arguments'
     role: noise
     meaning: Normal at the start.

@@ -46,7 +46,7 @@ rules:
   - match: '--console-address port cannot be same as --address port'
     class: setting-invalid
     object: '--console-address'
-    meaning: Page and API have the same port.
+    meaning: The web console and the API use the same port.
     fix: Use --console-address ":9001".
     source: minio/minio cmd/common-main.go @7aac2a2c
   - match: 'Invalid endpoint(s) in erasure mode'
@@ -57,18 +57,33 @@ rules:
   - match: 'drive is already being used in another erasure deployment.'
     class: cluster-membership
     meaning: The number of drives differs from what is stored on them.
-    fix: Give the same list as at the first start; a set cannot grow by single drives.
+    fix: Use the same drive list as at the first start. An erasure set cannot be expanded by adding single drives.
     source: minio/minio cmd/format-erasure.go @7aac2a2c
+    examples:
+      match:
+        - |
+          minio-1  | ERROR /data1 drive is already being used in another erasure deployment.
+          minio-1 exited with code 1
   - match: 'Unable to initialize backend{cause}'
     class: cluster-membership
     meaning: Not enough nodes or drives answer yet; it tries again.
-    fix: Normal while others start; if it persists, check names and that all run the same command.
+    fix: This is normal while other nodes start. If it persists, check the host names and that all nodes run the same command.
     source: minio/minio cmd/erasure-server-pool.go @7aac2a2c
+    examples:
+      match:
+        - |
+          minio-1  | Unable to initialize backend: file access denied
+          minio-1 exited with code 1
   - match: 'Cannot read the TLS certificate'
     class: tls
     meaning: public.crt or private.key cannot be read.
-    fix: Give them to the container's user under /root/.minio/certs or --certs-dir.
+    fix: Make the container's user the owner of both files under /root/.minio/certs or --certs-dir.
     source: minio/minio internal/config/errors.go @7aac2a2c
+    examples:
+      match:
+        - |
+          minio-1  | Cannot read the TLS certificate
+          minio-1 exited with code 1
   - match: 'Fatal glibc error: CPU does not support x86-64-v2'
     class: wrong-platform
     object: x86-64-v2
@@ -83,7 +98,7 @@ rules:
     source: minio/minio cmd/common-main.go @7aac2a2c
   - match: 'You are running an older version of MinIO released'
     role: noise
-    meaning: A hint on updates.
+    meaning: An update notice.
   - match: 'Detected default credentials'
     role: noise
-    meaning: Change them before others can reach the port.
+    meaning: Change the default credentials before others can reach the port.

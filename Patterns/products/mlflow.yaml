@@ -14,17 +14,32 @@ rules:
     class: module-missing
     object: psycopg2
     meaning: The official image has no driver for PostgreSQL.
-    fix: Build an image on top with pip install psycopg2-binary, or use the tag that ends in -full where there is one.
+    fix: Build a derived image with pip install psycopg2-binary, or use the tag that ends in -full where there is one.
     source: mlflow/mlflow#9513
+    examples:
+      match:
+        - |
+          mlflow-1  | ModuleNotFoundError: No module named 'psycopg2'
+          mlflow-1 exited with code 1
   - match: "No module named 'boto3'"
     class: module-missing
     object: boto3
     meaning: The official image has no client for S3, which the artifact address asks for.
-    fix: Build an image on top with pip install boto3.
+    fix: Build a derived image with pip install boto3.
     source: mlflow/mlflow#15197
+    examples:
+      match:
+        - |
+          mlflow-1  | ModuleNotFoundError: No module named 'boto3'
+          mlflow-1 exited with code 1
   - match: "No module named 'pymysql'"
     class: module-missing
     object: pymysql
     meaning: The official image has no driver for MySQL.
-    fix: 'Build an image on top with pip install pymysql, and write the address as mysql+pymysql://.'
+    fix: 'Build a derived image with pip install pymysql, and write the address as mysql+pymysql://.'
     source: mlflow/mlflow#8426
+    examples:
+      match:
+        - |
+          mlflow-1  | ModuleNotFoundError: No module named 'pymysql'
+          mlflow-1 exited with code 1

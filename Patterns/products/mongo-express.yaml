@@ -6,7 +6,7 @@ rules:
   - match: 'Could not connect to database using connectionString'
     class: connection-refused
     object: ME_CONFIG_MONGODB_URL
-    meaning: It does not reach MongoDB, or the login is refused; the next line says which.
+    meaning: mongo-express cannot reach MongoDB, or the login is refused; the next line says which.
     fix: Set ME_CONFIG_MONGODB_URL=mongodb://USER:PASSWORD@mongo:27017/ with the name of the database service.
     source: seen in public reports
   - match: 'MongoServerError: Authentication failed'
@@ -17,4 +17,4 @@ rules:
     source: seen in public reports
   - match: 'basicAuth credentials are "admin:pass"'
     role: noise
-    meaning: 'The default login of the page: change it.'
+    meaning: 'The web UI uses the default credentials. Change them.'

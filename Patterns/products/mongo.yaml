@@ -11,9 +11,14 @@ rules:
   - match: 'UPGRADE PROBLEM: Found an invalid featureCompatibilityVersion document'
     class: data-version
     object: featureCompatibilityVersion
-    meaning: The data was last used by a version more than one step away; the line names the version that was found and those that are supported.
-    fix: Copy the volume and go back to the image of the version that was found. Then go up one major version at a time, and after each step run setFeatureCompatibilityVersion with that version. Deleting the volume loses the data.
+    meaning: The data was last used by a version more than one major release away; the line names the version that was found and those that are supported.
+    fix: Copy the volume and go back to the image of the version that was found. Then upgrade one major version at a time, and after each step run setFeatureCompatibilityVersion with that version. Deleting the volume loses the data.
     source: docker-library/mongo#557; MongoDB manual, Upgrade a Standalone to 6.0
+    examples:
+      match:
+        - |
+          mongo-1  | UPGRADE PROBLEM: Found an invalid featureCompatibilityVersion document
+          mongo-1 exited with code 1
   - match: 'MongoDB 5.0+ requires a CPU with AVX support, and your current system does not appear to have that!'
     class: wrong-platform
     object: AVX
@@ -44,20 +49,35 @@ rules:
     class: path-not-permitted
     object: '{keyfile}'
     meaning: The key file may be read by group or others.
-    fix: On the host, set mode 400 on the file and give it to the user of the container (999 in the official image); on Windows copy it inside an entrypoint, as bind mounts cannot keep modes.
+    fix: On the host, set mode 400 on the file and make the container's user (999 in the official image) its owner. On Windows, copy it in an entrypoint script, because bind mounts cannot keep file modes.
     source: docker-library/mongo#636
+    examples:
+      match:
+        - |
+          mongo-1  | permissions on /etc/mongo/keyfile are too open
+          mongo-1 exited with code 1
   - match: 'Error reading file {keyfile}: Permission denied'
     class: path-not-permitted
     object: '{keyfile}'
     meaning: The key file belongs to another user.
-    fix: On the host, give the file that is mounted at {keyfile} to the user of the container (999 in the official image).
+    fix: On the host, make the container's user (999 in the official image) the owner of the file mounted at {keyfile}.
     source: docker-library/mongo#88
+    examples:
+      match:
+        - |
+          mongo-1  | Error reading file /etc/mongo/keyfile: Permission denied
+          mongo-1 exited with code 1
   - match: 'DBPathInUse: Unable to create/open the lock file: {path} ('
     class: data-locked
     object: '{path}/mongod.lock'
     meaning: 'The lock file cannot be opened: wrong owner of the folder (reason Permission denied) or a second server on the same volume.'
-    fix: Let only one container mount the folder. If the reason is Permission denied, give it to the user of the container (999 in the official image).
+    fix: Let only one container mount the folder. If the reason is Permission denied, make the container's user (999 in the official image) its owner.
     source: mongodb/mongo storage_engine_lock_file_posix.cpp
+    examples:
+      match:
+        - |
+          mongo-1  | DBPathInUse: Unable to create/open the lock file: /data/db/mongod.lock (Permission denied).
+          mongo-1 exited with code 1
   - match: 'DBPathInUse: Unable to lock the lock file: {path}/mongod.lock ('
     class: data-locked
     object: '{path}/mongod.lock'
@@ -97,21 +117,30 @@ rules:
   - match: 'WT_PANIC: WiredTiger library panic'
     class: data-damaged
     object: /data/db
-    meaning: 'The store met an error from which it cannot recover; the lines before say which: a full disk, a damaged file or too many open files.'
-    fix: Read the lines before, and check disk space and owner. Copy the volume before you try any repair, or restore a backup.
+    meaning: 'The storage engine hit an unrecoverable error; the lines before say which: a full disk, a damaged file or too many open files.'
+    fix: Read the lines before, and check disk space and owner. Copy the volume before you try any repair or restore a backup; changes since the backup are lost.
     source: seen in public reports; MongoDB manual, Recover a Standalone after an Unexpected Shutdown
+    examples:
+      match:
+        - |
+          mongo-1  | WT_PANIC: WiredTiger library panic
+          mongo-1 exited with code 1
   - match: 'Our replica set config is invalid or we are not a member of it'
     class: cluster-membership
     object: rs.initiate
-    meaning: The name under which this server was added to the replica set is not its name any more.
+    meaning: This server's host name has changed since it was added to the replica set.
     fix: Give the container the host name that the replica set configuration has for it.
     source: seen in public reports
   - match: 'Could not find host matching read preference'
     class: cluster-membership
     object: replica set
     meaning: No server of the set is the primary at the moment.
-    fix: Look at rs.status() and start the missing members; most of them must run.
+    fix: Look at rs.status() and start the missing members; a majority must be running.
     source: seen in public reports
+    examples:
+      match:
+        - |
+          mongo-1  | Could not find host matching read preference { mode: "primary" } for set rs0
   - match: 'NonExistentPath: Data directory {path} not found.'
     class: file-missing
     object: '{path}'
@@ -132,10 +161,10 @@ rules:
     meaning: The first start writes its log to a file.
   - match: 'MongoDB init process complete; ready for start up.'
     role: noise
-    meaning: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
+    meaning: Initialisation has finished. The server starts only after this line, so it may not be accepting connections yet.
   - match: 'Detected unclean shutdown - Lock file is not empty'
     role: noise
-    meaning: The last stop was a kill; the server recovers by itself.
+    meaning: The server was killed last time and recovers automatically.
   - match: 'Access control is not enabled for the database'
     role: noise
     meaning: No password is set; that is a choice, not a fault.
@@ -153,7 +182,7 @@ rules:
     meaning: A performance hint.
   - match: 'Soft rlimits for open file descriptors too low'
     role: noise
-    meaning: A hint; it runs.
+    meaning: Only a recommendation; the server still runs.
 
   - id: mongodb/already-running
     title: 'Another MongoDB uses the data directory'

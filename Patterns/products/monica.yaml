@@ -12,7 +12,7 @@ rules:
   - match: 'MySQL "CREATE DATABASE" Error: {cause}'
     class: wrong-credentials
     object: DB_USERNAME
-    meaning: The user may not make the database.
+    meaning: The user has no permission to create the database.
     fix: Give the user in DB_USERNAME the CREATE privilege on the database in DB_DATABASE; the image runs the statement even if the database exists.
     source: monicahq/docker 4/apache/entrypoint.sh @7ffc7438
   - match: 'The only supported ciphers are AES-128-CBC and AES-256-CBC with the correct key lengths.'

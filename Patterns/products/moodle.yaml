@@ -13,7 +13,7 @@ rules:
   - match: 'The allowed values for {name} are: {values}'
     class: setting-invalid
     object: '{name}'
-    meaning: The value is not one of the allowed.
+    meaning: The value is not one of the allowed values.
     fix: 'Use one of: {values}.'
     source: bitnami/containers bitnami/moodle libmoodle.sh @1340a2d2
   - match: 'Could not connect to the database{cause}'
@@ -29,7 +29,7 @@ rules:
     source: bitnami/containers bitnami/moodle libmoodle.sh @1340a2d2
   - match: 'You set the environment variable ALLOW_EMPTY_PASSWORD'
     role: noise
-    meaning: A security hint; it runs.
+    meaning: A security warning; Moodle still runs.
   - match: 'Skipping cron configuration for Moodle because of running as a non-root user'
     role: noise
-    meaning: It runs; start cron.php otherwise.
+    meaning: Moodle still runs, but you need to run cron.php some other way.

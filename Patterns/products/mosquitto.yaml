@@ -16,13 +16,13 @@ rules:
   - match: 'Client {} [{}:{port}] disconnected: not authorised.'
     class: wrong-credentials
     object: allow_anonymous
-    meaning: The client gave no or a wrong login; with a configured listener anonymous clients are refused by default.
+    meaning: The client's credentials are missing or wrong. When a listener is configured, anonymous clients are refused by default.
     fix: Give the client a user and password that password_file has.
     source: eclipse-mosquitto/mosquitto src/loop.c @7b8aba10
   - match: 'Client {client} already connected, closing old connection.'
     class: setting-invalid
     object: '{client}'
-    meaning: Two clients with one id keep pushing each other off the broker; a single line is a client that reconnects.
+    meaning: If this message repeats, two clients share one id and keep disconnecting each other. Logged once, it is only a reconnect.
     fix: Give each client, and each replica of a service, a client id of its own.
     source: seen in public reports
   - match: 'Unable to open config file {file}'
@@ -40,7 +40,7 @@ rules:
   - match: 'Error found at {file}:{line}.'
     class: setting-invalid
     object: '{file}:{line}'
-    meaning: The line before tells what is wrong.
+    meaning: The previous log line describes the error.
     fix: Correct {file}:{line}.
     source: eclipse-mosquitto/mosquitto src/conf.c @7b8aba10
   - match: 'Unable to open pwfile "{file}".'
@@ -58,8 +58,12 @@ rules:
     class: path-not-permitted
     object: '{file}'
     meaning: The log folder cannot be written.
-    fix: 'Write log_dest stdout, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1883:1883 /mosquitto/log`'
+    fix: 'Set log_dest stdout, or make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1883:1883 /mosquitto/log`'
     source: eclipse-mosquitto/mosquitto src/logging.c @7b8aba10
+    examples:
+      match:
+        - |
+          mosquitto-1  | Error: Unable to open log file /mosquitto/log/mosquitto.log for writing.
   - match: 'Error: Address in use'
     class: port-taken
     meaning: Its port is already in use.
@@ -69,8 +73,13 @@ rules:
     class: tls
     object: '{file}'
     meaning: The certificate cannot be read.
-    fix: Give uid 1883 the right to read it.
+    fix: Give uid 1883 permission to read it.
     source: eclipse-mosquitto/mosquitto src/http_api.c @7b8aba10
+    examples:
+      match:
+        - |
+          mosquitto-1  | Error: Unable to load server certificate "/mosquitto/certs/server.crt". Check certfile.
+          mosquitto-1 exited with code 1
   - match: 'Unable to load server key file "{file}". Check keyfile.'
     class: tls
     object: '{file}'

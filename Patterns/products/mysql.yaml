@@ -42,7 +42,7 @@ rules:
   - match: 'MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user'
     class: setting-invalid
     object: MYSQL_USER
-    meaning: MYSQL_USER must be another name than root.
+    meaning: MYSQL_USER must not be root.
     fix: Remove MYSQL_USER=root and keep MYSQL_ROOT_PASSWORD, or choose another user name.
     source: docker-library/mysql 8.4/docker-entrypoint.sh @7f30fdb0
   - match: "unknown variable '{option}={value}'."
@@ -61,21 +61,26 @@ rules:
   - match: 'Failed to set datadir to'
     class: path-not-permitted
     object: /var/lib/mysql
-    meaning: The server may not enter its data folder.
+    meaning: The server has no permission to access its data folder.
     fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
     source: seen in public reports; docker-library/mysql docker-entrypoint.sh @7f30fdb0
   - match: 'The error means mysqld does not have the access rights to the directory'
     class: path-not-permitted
     object: /var/lib/mysql
-    meaning: Files in the data folder do not belong to the user of the server.
+    meaning: Files in the data folder are not owned by the user that the server runs as.
     fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
     source: seen in public reports; docker-library/mysql docker-entrypoint.sh @7f30fdb0
   - match: 'Cannot create redo log files because data files are corrupt or the database was not shut down cleanly'
     class: data-damaged
     object: ib_logfile0
     meaning: The first start was interrupted, or the log files were deleted after a crash.
-    fix: Copy the data folder, then restore a backup.
+    fix: Copy the data folder, then restore a backup; changes since the backup are lost.
     source: seen in public reports; MySQL 9.5 manual, InnoDB Recovery
+    examples:
+      match:
+        - |
+          mysql-1  | Cannot create redo log files because data files are corrupt or the database was not shut down cleanly
+          mysql-1 exited with code 1
   - match: 'Cannot boot server version {to} on data directory built by version {from}. Downgrade is not supported'
     class: data-version
     object: '{from} to {to}'
@@ -86,31 +91,41 @@ rules:
   - match: 'Invalid MySQL server upgrade: Cannot upgrade from {from} to {to}'
     class: data-version
     object: '{from} to {to}'
-    meaning: 'The step is too big: the next major series can only take data of the last long-term release before it.'
+    meaning: 'The upgrade skips too many versions. A major series can only upgrade data from the last long-term support release before it.'
     fix: Start once with the LTS in between (8.0, then 8.4, then 9.x), stop cleanly, and continue.
     versions: ">=8.1"
     source: docker/getting-started-todo-app#63
   - match: 'Upgrade is not supported after a crash or shutdown with innodb_fast_shutdown = 2. This redo log was created with'
     class: data-version
     object: innodb_fast_shutdown
-    meaning: The old server was killed, so its log still has work that the new version cannot read.
+    meaning: The old server was killed, so its redo log still contains changes that the new version cannot read.
     fix: 'Start the old version once more, stop it with docker stop and enough stop_grace_period, then upgrade. Do not delete the redo log: it loses committed data.'
     source: docker-library/mysql#1029; MySQL 8.0 manual, Upgrading MySQL Binary or Package-based Installations
   - match: '--initialize specified but the data directory has files in it. Aborting.'
     class: data-damaged
     meaning: 'The folder is not empty but has no finished database: a first start that was cut off, lost+found, or a volume mounted one level too deep.'
-    fix: 'Check what the folder mounted at /var/lib/mysql holds: another database, or the rest of a first start that failed. Mount the right folder, or a new volume beside the old one.'
+    fix: 'Check what the folder mounted at /var/lib/mysql holds: another database, or leftovers from a failed first start. Mount the right folder, or a new volume beside the old one.'
     source: docker-library/mysql#1078
+    examples:
+      match:
+        - |
+          mysql-1  | --initialize specified but the data directory has files in it. Aborting.
+          mysql-1 exited with code 1
   - match: "Could not open file '{path}' for error logging: Permission denied"
     class: path-not-permitted
     object: '{path}'
     meaning: The mysql user may not write the log file that the configuration names.
-    fix: Remove log-error from the configuration, or give the folder of {path} to the user of the container.
+    fix: Remove log-error from the configuration, or make the container's user the owner of the folder that contains {path}.
     source: mysql/mysql-server share/messages_to_error_log.txt @01388acc
+    examples:
+      match:
+        - |
+          mysql-1  | Could not open file '/var/log/mysql/error.log' for error logging: Permission denied
+          mysql-1 exited with code 1
   - match: 'Unable to lock ./ibdata1 error: 11'
     class: data-locked
     object: ibdata1
-    meaning: Another mysqld has the data folder open, usually a second container on the same volume or the old one that still stops.
+    meaning: Another mysqld has the data folder open, usually a second container on the same volume or the old one that is still shutting down.
     fix: Let only one container use the volume; wait for the old one to end. On network shares without locks use a local volume.
     source: mailcow/mailcow-dockerized#3057
   - match: "Different lower_case_table_names settings for server ('{new}') and data dictionary ('{old}')."
@@ -130,8 +145,13 @@ rules:
     class: setting-invalid
     object: '{file}'
     meaning: A line of a mounted .cnf comes before any [mysqld] header.
-    fix: Put [mysqld] on top of the file.
+    fix: Put [mysqld] at the top of the file.
     source: mysql/mysql-server share/messages_to_error_log.txt @01388acc (short form of the text)
+    examples:
+      match:
+        - |
+          mysql-1  | mysqld: [ERROR] Found option without preceding group in config file /etc/mysql/conf.d/custom.cnf at line 1.
+          mysql-1 exited with code 1
   - match: 'Fatal glibc error: CPU does not support x86-64-v2'
     class: wrong-platform
     any-program: true
@@ -142,7 +162,7 @@ rules:
   - match: "Access denied for user '{user}'@'{host}' (using password: {yes_or_no})"
     class: wrong-credentials
     object: '{user}'
-    meaning: The password does not match the one stored in the volume, or no such user may come from that host.
+    meaning: The password does not match the one stored in the volume, or no such user may connect from that host.
     fix: 'The MYSQL_ variables only apply on the first start: change the password with ALTER USER, or give the client the old one. NO at the end means that the client sent none.'
     source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
   - match: "Host '{host}' is not allowed to connect to this MySQL server"
@@ -174,15 +194,15 @@ rules:
       - 'ERROR 1062 (23000) at line {line}: '
       - 'ERROR 1146 (42S02) at line {line}: '
     object: /docker-entrypoint-initdb.d
-    meaning: A script of the first start failed at that line, so the database is only half prepared; it is not tried again on later starts.
+    meaning: An init script failed at that line, so the database is only partly initialised. The script is not run again on later starts.
     fix: 'Correct the script, then run the rest of it by hand: the image runs its scripts only at the first start.'
     source: seen in public reports
   - match: 'Starting temporary server'
     role: noise
-    meaning: 'First start: a private server runs the init scripts, stops, and the public one follows. Connection refused in this time is normal.'
+    meaning: 'On the first start, a temporary server runs the init scripts and stops before the real server starts. Connection refused during this time is normal.'
   - match: 'MySQL init process done. Ready for start up.'
     role: noise
-    meaning: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
+    meaning: Initialisation has finished. The server starts only after this line, so it may not be accepting connections yet.
   - match: 'CA certificate ca.pem is self signed'
     role: noise
     meaning: The server makes its own certificate on the first start.
@@ -194,7 +214,7 @@ rules:
     meaning: Printed by every container of this image.
   - match: 'mbind: Operation not permitted'
     role: noise
-    meaning: The container may not place memory by processor; it works without.
+    meaning: The container is not allowed to bind memory to specific processors. The server works without this.
   - match: "' as time zone. Skipping it."
     role: noise
     meaning: Printed on every first start.
@@ -222,7 +242,7 @@ rules:
       - match: 'Client does not support authentication protocol requested by server'
         class: protocol-mismatch
         object: caching_sha2_password
-        meaning: The driver of the client is too old for the way in which this server checks passwords.
+        meaning: The client's driver is too old for this server's authentication method.
         fix: Update the driver of the client.
         source: seen in public reports
     source: 'mysql/mysql-server share/messages_to_error_log.txt'
@@ -240,7 +260,7 @@ rules:
       - match: 'Plugin ''mysql_native_password'' is not loaded'
         class: module-missing
         object: mysql_native_password
-        meaning: From 8.4 on the old login method is off, and from 9.0 it is gone, but an account or client still wants it.
+        meaning: From 8.4 on the old login method is off, and from 9.0 it is gone, but an account or client still requires it.
         fix: On 8.4 add --mysql-native-password=ON to command:, or move the account to caching_sha2_password.
         versions: ">=8.4"
         source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8

@@ -10,7 +10,7 @@ rules:
   - match: 'There was an error initializing DB{cause}'
     class: connection-refused
     object: DB_POSTGRESDB_HOST
-    meaning: n8n does not reach its database, or the login is refused; the next line says which.
+    meaning: n8n cannot reach its database, or the login is refused; the next line says which.
     fix: Check DB_POSTGRESDB_HOST, DB_POSTGRESDB_USER and DB_POSTGRESDB_PASSWORD, and let it wait for a healthy database.
     source: seen in public reports
   - match: 'Mismatching encryption keys. The encryption key in the settings file {path} does not match the N8N_ENCRYPTION_KEY env var.'
@@ -23,8 +23,13 @@ rules:
     class: data-damaged
     object: '{path}'
     meaning: The settings file is damaged.
-    fix: Restore it; the key in it is needed for the credentials.
+    fix: Copy the damaged file first, because the key in it is needed for the credentials. Then restore it from a backup with the same key.
     source: n8n-io/n8n packages/core/src/instance-settings/instance-settings.ts @041638865a3d
+    examples:
+      match:
+        - |
+          n8n-1  | Error parsing n8n-config file "/home/node/.n8n/config". It does not seem to be valid JSON.
+          n8n-1 exited with code 1
   - match: "n8n's port {port} is already in use. Do you have another instance of n8n running already?"
     class: port-taken
     object: '{port}'
@@ -35,8 +40,13 @@ rules:
     class: path-not-permitted
     object: /home/node/.n8n
     meaning: The mounted folder does not belong to uid 1000.
-    fix: Give /home/node/.n8n to the user that the container runs as.
+    fix: Make the container's user the owner of /home/node/.n8n.
     source: libuv/libuv include/uv.h @6179e7af8; n8n-io/n8n docker/images/n8n/Dockerfile
+    examples:
+      match:
+        - |
+          n8n-1  | EACCES: permission denied, open '/home/node/.n8n/config'
+          n8n-1 exited with code 1
   - match: 'Failed to start worker because of missing encryption key.'
     class: setting-missing
     object: N8N_ENCRYPTION_KEY

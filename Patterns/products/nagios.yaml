@@ -29,11 +29,20 @@ rules:
     class: path-not-permitted
     object: '{file}'
     meaning: The folder for logs cannot be written.
-    fix: Give the mounted folder to the user nagios of the container.
+    fix: Make the container's nagios user the owner of the mounted folder.
     source: NagiosEnterprises/nagioscore base/nagios.c @8d1d276b
+    examples:
+      match:
+        - |
+          nagios-1  | Failed to open logfile '/opt/nagios/var/nagios.log' for writing: Permission denied
   - match: "Could not open check result queue directory '{path}' for reading."
     class: path-not-permitted
     object: '{path}'
     meaning: The folder for results is missing or belongs to another user.
-    fix: Give the mounted var folder to the user nagios of the container.
+    fix: Make the container's nagios user the owner of the mounted var folder.
     source: NagiosEnterprises/nagioscore base/utils.c @8d1d276b
+    examples:
+      match:
+        - |
+          nagios-1  | Could not open check result queue directory '/opt/nagios/var/spool/checkresults' for reading.
+          nagios-1 exited with code 1

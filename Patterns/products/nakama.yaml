@@ -22,7 +22,7 @@ rules:
   - match: 'Bad database connection URL'
     class: setting-invalid
     object: '--database.address'
-    meaning: The address of the database cannot be read.
+    meaning: The database URL cannot be parsed.
     fix: 'Write it as user:password@host:5432/nakama, without postgres:// and with special characters percent-encoded.'
     source: heroiclabs/nakama server/db.go @73ad9c15
   - match: 'At least one database address must be specified'
@@ -39,7 +39,7 @@ rules:
     source: heroiclabs/nakama main.go @73ad9c15
   - match: 'Could not parse config file'
     class: setting-invalid
-    meaning: The configuration file is not valid YAML, or holds unknown names.
+    meaning: The configuration file is not valid YAML, or contains unknown keys.
     fix: Correct the file that the path field names.
     source: heroiclabs/nakama server/config.go @73ad9c15
   - match: 'Could not read config file{cause}'
@@ -49,4 +49,4 @@ rules:
     source: heroiclabs/nakama server/config.go @73ad9c15
   - match: 'insecure default parameter value, change this for production!'
     role: noise
-    meaning: It runs; change the keys before others can reach it.
+    meaning: Nakama still runs. Change the default keys before others can reach it.

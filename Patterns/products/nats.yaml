@@ -30,8 +30,13 @@ rules:
     class: port-taken
     object: '8222'
     meaning: The monitoring port cannot be opened.
-    fix: Change -m or leave host networking.
+    fix: Change -m or stop using host networking.
     source: nats-io/nats-server server/server.go @1787eee0
+    examples:
+      match:
+        - |
+          nats-1  | Can't start monitoring: listen tcp 0.0.0.0:8222: bind: address already in use
+          nats-1 exited with code 1
   - match: 'authentication error'
     class: wrong-credentials
     meaning: A client gave a wrong user, password or token.
@@ -40,15 +45,20 @@ rules:
   - match: 'jetstream cluster requires `server_name` to be set'
     class: setting-invalid
     object: server_name
-    meaning: A cluster with JetStream wants a name for each server.
+    meaning: A JetStream cluster requires a name for each server.
     fix: Set server_name or -n for each.
     source: nats-io/nats-server server/jetstream.go @1787eee0
   - match: 'jetstream cluster requires `cluster.name` to be set'
     class: setting-missing
     object: cluster.name
-    meaning: A cluster with JetStream wants a common name.
-    fix: 'Set cluster { name: ... } alike on all.'
+    meaning: A JetStream cluster requires a shared cluster name.
+    fix: 'Set the same cluster { name: ... } on all servers.'
     source: nats-io/nats-server server/jetstream.go @1787eee0
+    examples:
+      match:
+        - |
+          nats-1  | jetstream cluster requires `cluster.name` to be set
+          nats-1 exited with code 1
   - match: 'Error trying to connect to route (attempt {}): {cause}'
     class: cluster-membership
     meaning: Another member cannot be reached; it tries again.
@@ -68,4 +78,4 @@ rules:
     source: nats-io/nats-server server/jetstream.go @1787eee0
   - match: 'Client parser ERROR, state={}, i={}: proto=''{}'''
     role: noise
-    meaning: Something else than NATS spoke to the port, often a health check by HTTP on 4222 instead of 8222.
+    meaning: Something other than a NATS client connected to the port, often an HTTP health check on 4222 instead of 8222.

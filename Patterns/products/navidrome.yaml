@@ -10,5 +10,10 @@ rules:
     class: path-not-permitted
     object: /data/navidrome.db
     meaning: The database file cannot be opened.
-    fix: Give /data to the user in user:, and check that it is not mounted read-only.
+    fix: Change the owner of /data to the user set in user:, and check that it is not mounted read-only.
     source: navidrome/navidrome db/db.go @295886cb
+    examples:
+      match:
+        - |
+          navidrome-1  | Error opening database: permission denied
+          navidrome-1 exited with code 1

@@ -15,9 +15,14 @@ rules:
     class: setting-invalid
     object: NEO4J_AUTH
     meaning: The password in NEO4J_AUTH is too short.
-    fix: Use neo4j/ and at least 8 characters.
+    fix: Use neo4j/ followed by a password of at least 8 characters.
     versions: ">=5"
     source: neo4j/docker-neo4j docker-image-src/5/coredb/docker-entrypoint.sh @9df98ef9
+    examples:
+      match:
+        - |
+          neo4j-1  | Invalid value for password. The minimum password length is 8 characters.
+          neo4j-1 exited with code 1
   - match: "Invalid value for password. It cannot be 'neo4j', which is the default."
     class: setting-invalid
     object: NEO4J_AUTH
@@ -34,14 +39,24 @@ rules:
     class: setting-invalid
     object: NEO4J_AUTH
     meaning: The value does not have the form user/password.
-    fix: Write neo4j/password or none.
+    fix: Set NEO4J_AUTH to neo4j/ followed by your password.
     source: neo4j/docker-neo4j docker-image-src/2.3/docker-entrypoint.sh @9df98ef9
+    examples:
+      match:
+        - |
+          neo4j-1  | Invalid value for NEO4J_AUTH: 'neo4j'
+          neo4j-1 exited with code 1
   - match: 'Folder {path} is not accessible for user:'
     class: path-not-permitted
     object: '{path}'
     meaning: The user that the container runs as may not use a mounted folder.
-    fix: Give the folder that is mounted at {path} to the user in user:, or to uid 7474 if none is set.
+    fix: Change the owner of the folder mounted at {path} to the user set in user:, or to uid 7474 if none is set.
     source: neo4j/docker-neo4j docker-image-src/common/utilities.sh @9df98ef9
+    examples:
+      match:
+        - |
+          neo4j-1  | Folder /data is not accessible for user: 7474 or group 7474
+          neo4j-1 exited with code 1
   - match: 'Store and its lock file has been locked by another process: {path}. Please ensure'
     class: data-locked
     object: store_lock
@@ -86,10 +101,10 @@ rules:
     meaning: The old name still works for now.
   - match: 'Some files inside "{}" are not writable from inside container. Changing folder owner to'
     role: noise
-    meaning: It repairs the owner by itself.
+    meaning: The image corrects the folder's owner automatically.
   - match: 'You may need to add {} to the {} setting in your configuration file.'
     role: noise
     meaning: Hint for plugins when you have your own settings.
   - match: Folder mounted to "{}" is not writable from inside container. Changing folder owner to
     role: noise
-    meaning: It repairs the owner by itself.
+    meaning: The image corrects the folder's owner automatically.

@@ -15,7 +15,7 @@ rules:
   - match: 'Nest cannot export a provider/module that is not a part of the currently processed module ({module}).'
     class: program-bug
     object: '{module}'
-    meaning: A module exports what it does not have.
+    meaning: A module exports a provider or module that is not part of it.
     fix: Add it to the providers or imports.
     source: nestjs/nest packages/core/errors/messages.ts @00b84e4318a9
   - match: 'Unable to load @nestjs/microservices package.'

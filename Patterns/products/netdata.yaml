@@ -13,18 +13,23 @@ rules:
     class: path-not-permitted
     object: '{path}'
     meaning: A folder cannot be read or written by the user netdata.
-    fix: Give the mounted folder to uid 201, or use a named volume.
+    fix: Make uid 201 the owner of the mounted folder, or use a named volume.
     source: netdata/netdata src/daemon/environment.c @04b1cf54
+    examples:
+      match:
+        - |
+          netdata-1  | Required directory: '/var/lib/netdata' (lib) - Insufficient permissions
+          netdata-1 exited with code 1
   - match: "Required directory: '{path}' ({}) - Missing or inaccessible"
     class: file-missing
     object: '{path}'
-    meaning: A folder that must be there is not.
+    meaning: A required folder is missing.
     fix: Mount it, or remove the mount that hides it.
     source: netdata/netdata src/daemon/environment.c @04b1cf54
   - match: 'Failed to initialize database at {file}, due to "{cause}"'
     class: path-not-permitted
     object: '{file}'
-    meaning: The database of the metadata cannot be opened.
+    meaning: The metadata database cannot be opened.
     fix: Check that its folder can be written and its disk has room.
     source: netdata/netdata src/database/sqlite/sqlite_metadata.c @04b1cf54
   - match: "LISTENER: IPv4 bind() on ip '{ip}' port {port}, socktype {} failed."
@@ -37,8 +42,12 @@ rules:
     class: tls
     object: '{host}'
     meaning: The connection to Netdata Cloud gets an untrusted certificate, usually of a company's proxy.
-    fix: Add that proxy's authority to the container; the local dashboard works without it.
+    fix: Add that proxy's CA certificate to the container; the local dashboard works without it.
     source: netdata/netdata src/aclk/https_client.c @04b1cf54
+    examples:
+      match:
+        - |
+          netdata-1  | ACLK: TLS certificate verification failed for host 'netdata.example.com': unable to get local issuer certificate
   - match: 'Entrypoint started as non-root user.'
     role: noise
     meaning: It runs with fewer data sources.
@@ -50,4 +59,4 @@ rules:
     meaning: It cannot reach Netdata Cloud; the local dashboard works.
   - match: 'Unable to change permissions without errors.'
     role: noise
-    meaning: Normal in a container without that right.
+    meaning: Normal in a container without that privilege.

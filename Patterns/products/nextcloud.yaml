@@ -13,8 +13,13 @@ rules:
     class: data-version
     object: '{installed}'
     meaning: The files in the volume were written by a newer Nextcloud than the image.
-    fix: Set the image tag to at least the version that the message names as the data's; never go down without a backup.
+    fix: Set the image tag to at least the data version shown in the message. Never downgrade without a backup.
     source: nextcloud/docker docker-entrypoint.sh @4de1eed6
+    examples:
+      match:
+        - |
+          nextcloud-1  | Can't start Nextcloud because the version of the data (30.0.2.2) is higher than the docker image version (29.0.9.2)
+          nextcloud-1 exited with code 1
   - match: "Can't start Nextcloud because upgrading from {installed} to {image} is not supported."
     class: data-version
     object: '{installed}'
@@ -42,7 +47,7 @@ rules:
   - match: '==> Failed at executing script "{script}". Exit code:'
     class: start-command-broken
     object: '{script}'
-    meaning: A hook script of your own ended with an error and the start stops there.
+    meaning: One of your hook scripts failed, which aborts start-up.
     fix: Correct the script that is mounted below /docker-entrypoint-hooks.d.
     source: nextcloud/docker docker-entrypoint.sh @4de1eed6
   - match: 'Trusted domain error. "{}" tried to access using "{host}" as host.'
@@ -63,7 +68,7 @@ rules:
     source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
   - match: 'Your data directory is readable by other people.'
     class: path-not-permitted
-    meaning: The folder has rights for everybody and they could not be taken away, as on many network and Windows shares.
+    meaning: The folder is accessible to all users and its permissions could not be restricted, as on many network and Windows shares.
     fix: Set mode 0770 on the host, or mount the share with such a mode.
     source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
   - match: 'Cannot write into "config" directory.'
@@ -81,7 +86,7 @@ rules:
   - match: 'is in maintenance mode, no apps are loaded'
     class: data-locked
     object: maintenance
-    meaning: Maintenance mode is on, for a backup or since an upgrade that did not finish, so the site stays closed.
+    meaning: Maintenance mode is on, for a backup or since an upgrade that did not finish, so the site is unavailable.
     fix: If a backup or an upgrade is running, wait for it. If an upgrade was interrupted, back up the database, run `docker compose -f {compose-file} exec -u www-data {service} php occ upgrade` and then `docker compose -f {compose-file} exec -u www-data {service} php occ maintenance:mode --off`
     source: nextcloud/server, writeMaintenanceModeInfo of the console; nextcloud/documentation admin_manual/maintenance/manual_upgrade.rst
   - match: 'Console has to be executed with the user that owns the file'
@@ -92,7 +97,7 @@ rules:
     source: nextcloud/server console.php
   - match: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name"
     role: noise
-    meaning: Apache has no ServerName; it serves all the same.
+    meaning: Apache has no ServerName; it still handles requests.
   - match: '/var/www/html/config/{} differs from the latest version of this image at /usr/src/nextcloud/config/'
     role: noise
     meaning: A notice after an upgrade that the image has newer sample settings; compare them when convenient.

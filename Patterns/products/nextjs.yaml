@@ -20,8 +20,12 @@ rules:
     class: program-bug
     object: '{url}'
     meaning: A page raised an error; the trace follows.
-    fix: Act on the trace, usually a service that the server side cannot reach by localhost.
+    fix: Check the stack trace. The usual cause is a service that server-side code cannot reach at localhost.
     source: vercel/next.js packages/next/src/server/lib/start-server.ts @00a54b9c16b6
+    examples:
+      match:
+        - |
+          nextjs-1  | Failed to handle request for /orders
   - match: 'TypeError: fetch failed{cause}'
     class: connection-refused
     meaning: A call on the server side failed; the cause is in the lines below.

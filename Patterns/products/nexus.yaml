@@ -16,15 +16,25 @@ rules:
     any-program: true
     object: '{path}'
     meaning: A folder of the data volume belongs to another user.
-    fix: 'If {path} is below /nexus-data, give that folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 200:200 /nexus-data`'
+    fix: 'If {path} is below /nexus-data, make the container''s user the owner of that folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 200:200 /nexus-data`'
     source: sonatype/chef-nexus-repository-manager#50
+    examples:
+      match:
+        - |
+          nexus-1  | java.nio.file.AccessDeniedException: /nexus-data/etc
+          nexus-1 exited with code 1
   - match: "Cannot open local storage '{path}'"
     class: data-damaged
     object: '{path}'
     meaning: 'The old OrientDB store cannot be opened: wrong owner, or damage after a hard stop.'
-    fix: Check that the user of the container may write to {path}. If it may, copy the volume and restore a backup of the database.
+    fix: Check that the user of the container may write to {path}. If it may, copy the volume and restore a backup of the database; changes since the backup are lost.
     versions: "<3.71"
     source: sonatype/docker-nexus#96
+    examples:
+      match:
+        - |
+          nexus-1  | Cannot open local storage '/nexus-data/db/config'
+          nexus-1 exited with code 1
   - match: 'The database is read only; SQL statement'
     class: path-not-permitted
     object: nexus.mv.db

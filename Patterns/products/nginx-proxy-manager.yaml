@@ -19,27 +19,36 @@ rules:
   - match: 'This docker container must be run as root, do not specify a user.'
     class: start-command-broken
     object: 'user:'
-    meaning: The service has user:.
+    meaning: 'The service sets user: in the compose file.'
     fix: Remove it and use PUID and PGID.
     source: NginxProxyManager/nginx-proxy-manager docker/rootfs/etc/s6-overlay/s6-rc.d/prepare/00-all.sh @a62c2a6d
   - match: 'host not found in upstream "{host}" in {file}:{line}'
     class: name-not-resolved
     object: '{host}'
-    meaning: A hand-written entry names a host that does not answer to that name.
+    meaning: A manually written entry uses a host name that cannot be resolved.
     fix: Correct or remove that host; entries made on the page look names up later and do not stop the start.
     source: nginx/nginx src/http/modules/ngx_http_fastcgi_module.c @3f6f7824
   - match: 'cannot load certificate "{file}": BIO_new_file() failed'
     class: tls
     object: '{file}'
     meaning: A host uses a certificate whose files are gone.
-    fix: Move that .conf out of /data/nginx/proxy_host, start, and choose another certificate on the page.
+    fix: Move that .conf out of /data/nginx/proxy_host, start, and choose another certificate in the web UI.
     source: nginx/nginx src/event/ngx_event_openssl.c @3f6f7824; NginxProxyManager/nginx-proxy-manager backend/internal/nginx.js
+    examples:
+      match:
+        - |
+          nginx-proxy-manager-1  | nginx: [emerg] cannot load certificate "/etc/letsencrypt/live/npm-1/fullchain.pem": BIO_new_file() failed
+          nginx-proxy-manager-1 exited with code 1
   - match: 'Startup Error: {cause}'
     class: connection-refused
     object: DB_MYSQL_HOST
-    meaning: The backend does not start; with ECONNREFUSED the database is unavailable, it tries again. The page shows Bad Gateway meanwhile.
-    fix: Check the DB_ settings, or leave them out for SQLite.
+    meaning: The backend cannot start; ECONNREFUSED means that the database is unavailable, and the backend retries. Meanwhile the web UI shows Bad Gateway.
+    fix: Check the DB_ settings.
     source: NginxProxyManager/nginx-proxy-manager backend/index.js @a62c2a6d
+    examples:
+      match:
+        - |
+          nginx-proxy-manager-1  | Startup Error: connect ECONNREFUSED 172.18.0.2:3306
   - match: "ER_ACCESS_DENIED_ERROR: Access denied for user '{user}'@'{host}' (using password: YES)"
     class: wrong-credentials
     object: DB_MYSQL_USER
@@ -55,7 +64,7 @@ rules:
   - match: 'bind() to {address}:{port} failed (98: Address already in use)'
     class: port-taken
     object: '80'
-    meaning: With host networking another server has the port.
+    meaning: With host networking another server is using the port.
     fix: Free the port.
     source: nginx/nginx src/core/ngx_connection.c @3f6f7824
   - match: 'Some challenges have failed.'
@@ -72,7 +81,7 @@ rules:
   - match: 'Timeout during connect (likely firewall problem)'
     class: peer-unreachable
     object: '80'
-    meaning: The certificate authority does not reach this machine from outside.
+    meaning: The certificate authority cannot reach this machine from outside.
     fix: Open ports 80 and 443 in the firewall and forward them in the router; the DNS name must point to this machine.
     source: letsencrypt/boulder
   - match: 'DNS problem: NXDOMAIN looking up'

@@ -15,7 +15,7 @@ rules:
     class: setting-invalid
     any-program: true
     object: '{directive}'
-    meaning: nginx does not know a directive. It is misspelt, follows a missing semicolon or an invisible mark at the start of the file, or needs a module that is not in the image.
+    meaning: nginx does not know a directive. It is misspelt, follows a missing semicolon or an invisible character at the start of the file, or needs a module that is not in the image.
     fix: Correct the line; test with nginx -t.
     source: nginx/nginx src/core/ngx_conf_file.c @3f6f7824
   - match: '"{directive}" directive is not allowed here in {file}:{line}'
@@ -34,8 +34,13 @@ rules:
     class: setting-invalid
     object: '{directive}'
     meaning: Something after {directive} is missing, often because a variable was empty when the file was made from a template.
-    fix: Set the variable; limit the replacing with NGINX_ENVSUBST_FILTER.
+    fix: Set the variable; limit substitution with NGINX_ENVSUBST_FILTER.
     source: nginx/nginx src/core/ngx_conf_file.c @3f6f7824
+    examples:
+      match:
+        - |
+          nginx-1  | nginx: [emerg] invalid number of arguments in "proxy_set_header" directive in /etc/nginx/conf.d/default.conf:8
+          nginx-1 exited with code 1
   - match: 'open() "{file}" failed (2: No such file or directory) in {other}:{line}'
     class: file-missing
     object: '{file}'
@@ -57,7 +62,7 @@ rules:
   - match: 'bind() to {address}:{port} failed (98: Address already in use)'
     class: port-taken
     object: '{port}'
-    meaning: Another process has the port in this network namespace, or two listen lines clash.
+    meaning: Another process is using the port in this network namespace, or two listen lines clash.
     fix: Remove host networking or the second listen; when the engine itself says that the port is allocated, change ports:.
     source: nginx/nginx src/core/ngx_connection.c @3f6f7824
   - match: 'bind() to {address}:{port} failed (13: Permission denied)'
@@ -86,7 +91,7 @@ rules:
   - match: 'could not be resolved ({}: '
     class: name-not-resolved
     object: resolver
-    meaning: A name in a variable could not be looked up at the request.
+    meaning: A host name in a variable could not be resolved at request time.
     fix: Use resolver 127.0.0.11 valid=10s inside Docker networks.
     source: nginx/nginx src/event/ngx_event_openssl_stapling.c @3f6f7824
   - match: 'client intended to send too large body: {} bytes'
@@ -100,7 +105,7 @@ rules:
       - 'directory index of "/usr/share/nginx/html/" is forbidden'
       - 'directory index of "/var/www/html/" is forbidden'
     object: index.html
-    meaning: 'There is no index.html in the folder of the pages: the mount is wrong or empty. Visitors see error 403.'
+    meaning: 'There is no index.html in the document root: the mount is wrong or empty. Visitors see error 403.'
     fix: Mount the folder that holds index.html at the path that the line names.
     source: nginx/nginx src/http/ngx_http_core_module.c @3f6f7824
   - match: 'no "ssl_certificate" is defined for'
@@ -130,7 +135,7 @@ rules:
   - match: '[emerg] getpwnam("{user}") failed'
     class: setting-invalid
     object: '{user}'
-    meaning: The user in the line "user" does not exist in this image.
+    meaning: The user in the "user" directive does not exist in this image.
     fix: Write "user nginx;" or remove the line.
     source: nginx/nginx src @3f6f7824
   - match: 'chown("{path}", {}) failed (1: Operation not permitted)'
@@ -142,7 +147,7 @@ rules:
   - match: 'could not build {}, you should increase {option}'
     class: setting-invalid
     object: '{option}'
-    meaning: There are more or longer names than the tables allow.
+    meaning: The names are too many or too long for the hash tables.
     fix: Set {option} to the next larger value (64, 128) in the http block.
     source: nginx/nginx src @3f6f7824
   - match: 'host not found in "{address}" of the "listen" directive'
@@ -160,13 +165,17 @@ rules:
   - match: 'upstream prematurely closed connection while'
     class: peer-unreachable
     object: upstream
-    meaning: 'The program behind it closed the connection before it answered: it crashed, restarted or ran out of time.'
-    fix: Look at the log of the service behind it at the same time.
+    meaning: 'The upstream closed the connection before it responded: it crashed, restarted or timed out.'
+    fix: Check what the upstream service logged at that time.
     source: nginx/nginx src @3f6f7824
+    examples:
+      match:
+        - |
+          nginx-1  | 2026/01/05 10:00:00 [error] 29#29: *1 upstream prematurely closed connection while reading response header from upstream
   - match: 'upstream sent too big header while reading response header'
     class: limit-reached
     object: proxy_buffer_size
-    meaning: The headers of the answer are larger than the buffer.
+    meaning: The response headers are larger than the buffer.
     fix: Set proxy_buffer_size 16k; and proxy_buffers 4 32k; for that location.
     source: nginx/nginx src @3f6f7824
   - match: 'conflicting server name "{name}" on'
@@ -195,13 +204,13 @@ rules:
     meaning: The start script wanted to add IPv6 and leaves the file as it is.
   - match: 'differs from the packaged version'
     role: noise
-    meaning: A configuration of your own; ordinary.
+    meaning: Normal with a custom configuration.
   - match: 'SSL_do_handshake() failed{}while SSL handshaking, client:'
     role: noise
     meaning: Scanners and old clients; matters only when a known client complains.
   - match: 'Configuration complete; ready for start up'
     role: noise
-    meaning: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
+    meaning: Initialisation has finished. The server starts only after this line, so it may not be accepting connections yet.
   - match: 'access forbidden by rule'
     role: noise
     meaning: A request was refused as the configuration says.
@@ -213,7 +222,7 @@ rules:
     meaning: Search engines ask for this file; nothing is broken.
   - match: 'limiting requests, excess'
     role: noise
-    meaning: The limit in the configuration works.
+    meaning: The configured rate limit is being applied.
   - match: 'client closed connection while waiting for request'
     role: noise
     meaning: A client disconnected.
@@ -256,7 +265,7 @@ rules:
       - match: 'mkdir() "{path}" failed (13: Permission denied)'
         class: path-not-permitted
         object: '{path}'
-        meaning: 'The cache folder cannot be made: user: is set or the root is read-only.'
+        meaning: 'The cache folder cannot be created: user: is set or the root file system is read-only.'
         fix: Use nginxinc/nginx-unprivileged, or mount tmpfs at /var/cache/nginx and /var/run.
         source: nginx/nginx src/core/ngx_file.c @3f6f7824
       - 'mkdir() "{path}" failed (30: Read-only file system)'
@@ -492,9 +501,13 @@ rules:
       - match: 'no live upstreams while connecting to upstream'
         class: connection-refused
         object: upstream
-        meaning: All servers behind it failed shortly before.
-        fix: Look at the log of the service behind it.
+        meaning: All upstream servers failed recently.
+        fix: Check the log of the upstream service.
         source: nginx/nginx src @3f6f7824
+        examples:
+          match:
+            - |
+              nginx-1  | 2026/01/05 10:00:00 [error] 29#29: *1 no live upstreams while connecting to upstream
     source: 'nginx/nginx src, and recordings of 1.22'
     examples:
       match:

@@ -24,8 +24,13 @@ rules:
     class: setting-missing
     object: KEYSTORE_PATH
     meaning: https with custom certificates needs a keystore.
-    fix: Set KEYSTORE_PATH, KEYSTORE_TYPE and KEYSTORE_PASSWORD, or leave out AUTH.
+    fix: Set KEYSTORE_PATH, KEYSTORE_TYPE and KEYSTORE_PASSWORD.
     source: apache/nifi nifi-docker/dockerhub/sh/secure.sh @60319e26
+    examples:
+      match:
+        - |
+          nifi-1  | Must specify an absolute path to the keystore being used.
+          nifi-1 exited with code 1
   - match: 'Must specify an absolute path to the truststore being used.'
     class: setting-missing
     object: TRUSTSTORE_PATH

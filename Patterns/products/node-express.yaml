@@ -1,4 +1,5 @@
 product: node-express
+title: Node.js or npm
 images: [node]
 rules:
   - match: "Error: Cannot find module '{module}'"
@@ -35,9 +36,14 @@ rules:
     class: name-not-resolved
     any-program: true
     object: '{host}'
-    meaning: The name server gave no answer for now; also for a service that is not running.
-    fix: Start that service first; check the DNS of Docker for outside names.
+    meaning: The DNS lookup failed temporarily. This also happens when the service is not running.
+    fix: Start that service first; check Docker's DNS for external names.
     source: libuv/libuv include/uv.h @6179e7af8
+    examples:
+      match:
+        - |
+          node-express-1  | Error: getaddrinfo EAI_AGAIN db
+          node-express-1 exited with code 1
   - match: 'npm error Missing script: "{script}"'
     class: start-command-broken
     object: '{script}'
@@ -59,7 +65,7 @@ rules:
     source: seen in public reports
   - match: 'npm notice New'
     role: noise
-    meaning: News of npm; nothing is wrong.
+    meaning: An npm update notice; nothing is wrong.
   - match: 'DeprecationWarning: '
     role: noise
     meaning: A hint for the developer.

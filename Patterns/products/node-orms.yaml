@@ -1,4 +1,5 @@
 product: node-orms
+title: TypeORM, Sequelize or Knex
 images: [node]
 rules:
   - match: 'Migration table is already locked'
@@ -6,14 +7,24 @@ rules:
     any-program: true
     object: knex_migrations_lock
     meaning: An earlier run was interrupted, or a second container migrates at the same time.
-    fix: Let one service migrate; if none runs, knex migrate:unlock.
+    fix: Run migrations from one service only. If none is running them, run knex migrate:unlock.
     source: knex/knex lib/migrations/migrate/Migrator.js @3.3.0
+    examples:
+      match:
+        - |
+          node-orms-1  | Migration table is already locked
+          node-orms-1 exited with code 1
   - match: 'The migration directory is corrupt, the following files are missing: {files}'
     class: file-missing
     object: '{files}'
     meaning: Migrations that were run before are not in this image.
-    fix: Use the image that has them, or restore the files; do not delete rows of the history by guess.
+    fix: Use the image that has them, or restore the files; do not delete rows from the migration history based on a guess.
     source: knex/knex lib/migrations/migrate/Migrator.js @3.3.0
+    examples:
+      match:
+        - |
+          node-orms-1  | The migration directory is corrupt, the following files are missing: 20260105_add_orders.js
+          node-orms-1 exited with code 1
   - match: 'Knex: Timeout acquiring a connection. The pool is probably full.'
     class: limit-reached
     object: pool
@@ -24,8 +35,13 @@ rules:
     class: data-version
     object: '{name}'
     meaning: A TypeORM migration raised an error.
-    fix: Act on the error; restore the backup if the step was not in a transaction.
+    fix: Fix the error. If the step was not in a transaction, copy the current database and then restore the backup; changes since the backup are lost.
     source: typeorm/typeorm src/migration/MigrationExecutor.ts @281bfba42
+    examples:
+      match:
+        - |
+          node-orms-1  | Migration "AddOrders1767607200000" failed, error: this version of MySQL doesn't yet support 'multiple triggers with the same action time and event for one table'
+          node-orms-1 exited with code 1
   - match: '{driver} package has not been found installed. Please run "npm install {package}".'
     class: module-missing
     object: '{package}'
@@ -41,7 +57,7 @@ rules:
   - match: 'No metadata for "{entity}" was found.'
     class: setting-invalid
     object: '{entity}'
-    meaning: The entity files are not found, as paths to .ts files do not exist in the build.
+    meaning: TypeORM has not loaded this entity. Often its entities setting names .ts files, which a compiled build lacks.
     fix: Point entities to the compiled files.
     source: typeorm/typeorm src/error/EntityMetadataNotFoundError.ts @281bfba42
   - match: 'SequelizeConnectionRefusedError'
@@ -60,8 +76,13 @@ rules:
     class: wrong-credentials
     object: username
     meaning: The login is refused.
-    fix: Make user and password equal on both sides.
+    fix: Use the same user and password in the application and the database.
     source: sequelize/sequelize packages/core/src/errors/connection/access-denied-error.ts @c77009449
+    examples:
+      match:
+        - |
+          node-orms-1  | SequelizeAccessDeniedError: Access denied for user 'app'@'172.18.0.3' (using password: YES)
+          node-orms-1 exited with code 1
   - match: 'If you are sure migrations are not running you can release the'
     role: noise
     meaning: Follows the lock error.

@@ -38,7 +38,7 @@ rules:
     source: libuv/libuv include/uv.h @6179e7af8; node-red/node-red-docker README.md @100a7256
   - match: 'Palette editor disabled : npm command not found'
     role: noise
-    meaning: The editor runs without installing nodes.
+    meaning: The editor runs, but cannot install nodes.
   - match: 'Use of {} is DEPRECATED. Use {} instead'
     role: noise
     meaning: Still works.

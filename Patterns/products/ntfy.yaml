@@ -9,27 +9,47 @@ rules:
   - match: 'user database directory {folder} does not exist or is not accessible'
     class: file-missing
     object: '{folder}'
-    meaning: The folder of auth-file is not mounted or may not be entered.
-    fix: 'Mount a volume at {folder} and give it to the user of the container.'
+    meaning: The folder of auth-file is not mounted or not accessible.
+    fix: 'Mount a volume at {folder} and make the container''s user its owner.'
     source: binwiederhier/ntfy#1625; binwiederhier/ntfy docs/install.md @81a486ad
+    examples:
+      match:
+        - |
+          ntfy-1  | user database directory /var/lib/ntfy does not exist or is not accessible
+          ntfy-1 exited with code 1
   - match: 'attempt to write a readonly database'
     class: path-not-permitted
     object: cache-file
-    meaning: The database files belong to another user than the one of the container.
-    fix: 'Give the mounted folders to the user in user:, with all files in them.'
+    meaning: The database files are not owned by the container's user.
+    fix: 'Change the owner of the mounted folders, and all files in them, to the user set in user:.'
     source: binwiederhier/ntfy#1774; binwiederhier/ntfy docs/install.md @81a486ad
+    examples:
+      match:
+        - |
+          ntfy-1  | attempt to write a readonly database
+          ntfy-1 exited with code 1
   - match: 'unexpected schema version: version {found} is higher than current version {known}'
     class: data-version
     object: cache-file, auth-file
     meaning: A newer ntfy has written this database.
-    fix: Use the newer image again, or restore the copy from before the upgrade.
+    fix: Use the newer image again. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
     source: binwiederhier/ntfy server/message_cache.go @81a486ad
+    examples:
+      match:
+        - |
+          ntfy-1  | unexpected schema version: version 13 is higher than current version 12
+          ntfy-1 exited with code 1
   - match: 'if set, base-url must'
     class: setting-invalid
     object: base-url
     meaning: 'The address has no http:// or https://, or has a path.'
-    fix: 'Set NTFY_BASE_URL=https://ntfy.example.com, without a path behind it.'
+    fix: 'Set NTFY_BASE_URL=https://ntfy.example.com, without a path.'
     source: binwiederhier/ntfy cmd/serve.go @81a486ad
+    examples:
+      match:
+        - |
+          ntfy-1  | if set, base-url must start with http:// or https://
+          ntfy-1 exited with code 1
   - match: 'if attachment-cache-dir is set, base-url must also be set'
     class: setting-missing
     object: base-url
@@ -45,7 +65,7 @@ rules:
   - match: 'cannot set enable-signup, enable-login, enable-reserve-topics, or stripe-secret-key if auth-file is not set'
     class: setting-missing
     object: auth-file
-    meaning: Logins need a file of users.
+    meaning: Logins require a user database file.
     fix: Set NTFY_AUTH_FILE=/var/lib/ntfy/user.db and mount a volume there.
     source: binwiederhier/ntfy cmd/serve.go @81a486ad
   - match: 'if set, auth-default-access must start set to'

@@ -7,14 +7,24 @@ rules:
     class: setting-invalid
     object: OAUTH2_PROXY_COOKIE_SECRET
     meaning: The secret for the cookies has the wrong length.
-    fix: 'Make one: `openssl rand -base64 32 | tr -- "+/" "-_"`'
+    fix: 'Generate one: `openssl rand -base64 32 | tr -- "+/" "-_"`'
     source: oauth2-proxy/oauth2-proxy pkg/validation @14af2951
+    examples:
+      match:
+        - |
+          oauth2-proxy-1  | cookie_secret must be 16, 24, or 32 bytes to create an AES cipher, but is 8 bytes
+          oauth2-proxy-1 exited with code 1
   - match: 'missing setting: cookie-secret'
     class: setting-missing
     object: OAUTH2_PROXY_COOKIE_SECRET
     meaning: The secret for the cookies is missing.
-    fix: 'Make one: `openssl rand -base64 32 | tr -- "+/" "-_"`'
+    fix: 'Generate one: `openssl rand -base64 32 | tr -- "+/" "-_"`'
     source: oauth2-proxy/oauth2-proxy pkg/validation @14af2951
+    examples:
+      match:
+        - |
+          oauth2-proxy-1  | missing setting: cookie-secret
+          oauth2-proxy-1 exited with code 1
   - match: 'provider missing setting: client-id'
     class: setting-missing
     object: OAUTH2_PROXY_CLIENT_ID

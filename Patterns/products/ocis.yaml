@@ -13,7 +13,7 @@ rules:
   - match: 'The {setting} has not been set properly in your config for {program}.'
     class: setting-missing
     object: '{setting}'
-    meaning: A value that init makes is missing, usually after an upgrade.
+    meaning: A value that init generates is missing, usually after an upgrade.
     fix: Run init --diff in the container, and add what it shows to the configuration.
     source: opencloud-eu/opencloud-compose#13; opencloud-eu/opencloud opencloud/pkg/init/init.go @ebba8614
   - class: path-not-permitted
@@ -22,5 +22,10 @@ rules:
       - 'open /etc/opencloud/opencloud.yaml: permission denied'
     object: '/etc/ocis'
     meaning: The configuration folder does not belong to the user of the image, 1000.
-    fix: Give the mounted folders of configuration and data to uid 1000 on the host.
+    fix: On the host, make uid 1000 the owner of the mounted configuration and data folders.
     source: owncloud/ocis#11513; owncloud/ocis ocis/docker/Dockerfile.linux.amd64
+    examples:
+      match:
+        - |
+          ocis-1  | open /etc/ocis/ocis.yaml: permission denied
+          ocis-1 exited with code 1

@@ -12,15 +12,20 @@ rules:
   - match: 'not initialized, you can force it with `-i base`'
     class: database-not-prepared
     object: '-i base'
-    meaning: The database exists but holds no Odoo yet.
+    meaning: The database exists but has not been initialised for Odoo yet.
     fix: Check the name of the database. If it is meant to be new, run odoo -i base -d NAME --stop-after-init once.
     source: odoo/odoo odoo/modules/loading.py
   - match: "Using the database user '{user}' is a security risk, aborting"
     class: refused-by-policy
     object: '{user}'
-    meaning: Odoo refuses to work as the administrator of the database.
-    fix: 'Give the database its own user: the same POSTGRES_USER=odoo on one side and USER=odoo on the other.'
+    meaning: Odoo refuses to connect as the database superuser.
+    fix: 'Use a dedicated database user: set POSTGRES_USER=odoo for the database and USER=odoo for Odoo.'
     source: seen in public reports
+    examples:
+      match:
+        - |
+          odoo-1  | Using the database user 'postgres' is a security risk, aborting
+          odoo-1 exited with code 1
   - match: 'Database connection failure: {cause}'
     class: connection-refused
     object: HOST

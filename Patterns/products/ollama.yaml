@@ -11,8 +11,12 @@ rules:
     object: '{needed}'
     meaning: The model does not fit into memory.
     usual-fix: true
-    fix: Take a smaller model or quantisation, or raise the memory limit to more than {needed}.
+    fix: Use a smaller model or quantisation, or raise the memory limit to more than {needed}.
     source: seen in public reports
+    examples:
+      match:
+        - |
+          ollama-1  | model requires more system memory (8.4 GiB) than is available (3.9 GiB)
   - match: 'model "{name}" not found, try pulling it first'
     class: file-missing
     object: '{name}'
@@ -21,7 +25,7 @@ rules:
     source: ollama/ollama server/routes.go @v0.33.0-rc2
   - match: 'llama-server process has terminated:'
     class: out-of-memory
-    meaning: The process with the model ended; usually memory, or a driver that is not compatible.
+    meaning: The model process exited, usually because of insufficient memory or an incompatible driver.
     fix: Use a smaller model or context; check free memory and the GPU driver.
     source: ollama/ollama llm/llama_server.go @v0.33.0-rc2
   - match: 'llama-server reported out-of-memory during startup: {message}'
@@ -39,7 +43,7 @@ rules:
   - match: 'server busy, please try again.  maximum pending requests exceeded'
     class: limit-reached
     object: OLLAMA_MAX_QUEUE
-    meaning: More requests wait than allowed.
+    meaning: The request queue is full.
     fix: Raise OLLAMA_MAX_QUEUE, or send fewer requests at once.
     raises: OLLAMA_MAX_QUEUE
     source: ollama/ollama server/sched.go @v0.33.0-rc2
@@ -54,4 +58,4 @@ rules:
     meaning: Normal at the first start.
   - match: 'no compatible GPUs were discovered'
     role: noise
-    meaning: It computes on the processor; that is slow, but works.
+    meaning: Ollama runs on the CPU, which works but is slow.

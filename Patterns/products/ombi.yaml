@@ -15,7 +15,7 @@ rules:
   - match: 'Error attempting to write Base URL, see here:'
     class: path-not-permitted
     object: baseurl
-    meaning: It may not change its own start page.
+    meaning: Ombi has no permission to modify its index page.
     fix: >-
       Serve Ombi on its own host name without a base URL, or mount a copy of its ClientApp/dist/index.html that the
       container's user can write to.
@@ -27,4 +27,4 @@ rules:
           ombi-1 exited with code 1
   - match: 'Swagger failed to find documentation file at'
     role: noise
-    meaning: Only the help of the API is missing.
+    meaning: Only the API documentation is missing.

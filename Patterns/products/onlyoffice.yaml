@@ -43,17 +43,21 @@ rules:
       - 'code:UNABLE_TO_VERIFY_LEAF_SIGNATURE'
     object: USE_UNAUTHORIZED_STORAGE
     meaning: It does not trust the certificate of the program that holds the document.
-    fix: Mount the CA as extra-ca-certs.pem below /var/www/onlyoffice/Data/certs, or set USE_UNAUTHORIZED_STORAGE=true in a closed network.
+    fix: Mount the CA as extra-ca-certs.pem below /var/www/onlyoffice/Data/certs.
     source: ONLYOFFICE/onlyoffice-owncloud#181
+    examples:
+      match:
+        - |
+          onlyoffice-1  | error downloadFile:url=https://cloud.example.com/report.docx;attempt=1;code:DEPTH_ZERO_SELF_SIGNED_CERT
   - match: 'JWT is enabled by default. A random secret is generated automatically.'
     role: noise
-    meaning: Set JWT_SECRET so that it stays the same.
+    meaning: Set JWT_SECRET so that the secret stays the same.
   - match: 'Failed to subscribe to plugin folder updates.'
     role: noise
     meaning: Only new plugins need a restart.
   - match: 'Express server listening on port'
     role: noise
-    meaning: It prints this at WARN; it serves.
+    meaning: The server is listening; it logs this normal message at WARN level.
   - match: 'update cluster with'
     role: noise
     meaning: An ordinary line at WARN.

@@ -6,7 +6,7 @@ rules:
   - match: 'Required environment variable not found. Terminating now.'
     class: setting-missing
     object: WEBUI_SECRET_KEY
-    meaning: Logins are on and no secret key is set or could be made.
+    meaning: Authentication is enabled, but no secret key is set and none could be generated.
     fix: Set WEBUI_SECRET_KEY to a long random string.
     source: open-webui/open-webui backend/open_webui/constants.py
   - match: "alembic.util.exc.CommandError: Can't locate revision identified by '{revision}'"
@@ -26,4 +26,4 @@ rules:
     meaning: Normal; set the variable to keep logins when the container is recreated.
   - match: "CORS_ALLOW_ORIGIN IS SET TO '*'"
     role: noise
-    meaning: Printed by every start with the default.
+    meaning: Printed at every start with the default setting.

@@ -7,8 +7,13 @@ rules:
     class: database-not-prepared
     object: openfga migrate
     meaning: The tables of the database are missing or older than this version.
-    fix: Run the same image once with the command migrate and the same OPENFGA_DATASTORE_* settings before run.
+    fix: If the database has data, back it up first. Run the same image once with the command migrate and the same OPENFGA_DATASTORE_* settings before run.
     source: openfga/openfga pkg/storage/sqlcommon/sqlcommon.go @da9354f7
+    examples:
+      match:
+        - |
+          openfga-1  | datastore requires migrations: at revision '3', but requires '4'
+          openfga-1 exited with code 1
   - class: connection-refused
     match:
       - 'initialize postgres datastore: {cause}'
@@ -20,7 +25,7 @@ rules:
   - match: "storage engine '{engine}' is unsupported"
     class: setting-invalid
     object: OPENFGA_DATASTORE_ENGINE
-    meaning: The engine has a name that it does not know.
+    meaning: The storage engine name is not recognised.
     fix: Set OPENFGA_DATASTORE_ENGINE to postgres, mysql, sqlite or memory.
     source: openfga/openfga cmd/run/run.go @da9354f7
   - match: "the playground only supports authn method 'none'"

@@ -14,7 +14,7 @@ rules:
   - match: 'Serial Error: Port {port} does not exist'
     class: device-missing
     object: '{port}'
-    meaning: The stick is not in the container.
+    meaning: The serial device is not available in the container.
     fix: 'Add devices: with the path below /dev/serial/by-id on the host and {port} in the container.'
     source: openhab/openhab-docker#173
   - class: path-not-permitted
@@ -30,7 +30,7 @@ rules:
     meaning: It works; TZ is the better way.
   - match: 'Image and userdata versions differ! Starting an upgrade.'
     role: noise
-    meaning: The ordinary start after a new image; a backup is made first.
+    meaning: Normal after an image update; a backup is made first.
   - match: 'TZ environment variable is not set. Skipping time zone configuration.'
     role: noise
     meaning: It uses UTC.

@@ -28,6 +28,6 @@ rules:
   - match: 'LDAP_TLS=false but the container was previously started with LDAP_TLS=true'
     class: setting-invalid
     object: LDAP_TLS
-    meaning: TLS cannot be turned off in a folder that was made with it.
+    meaning: TLS cannot be turned off for a data folder that was initialised with TLS.
     fix: Set LDAP_TLS=true again.
     source: osixia/docker-openldap image/service/slapd/startup.sh @635034a7

@@ -18,4 +18,4 @@ rules:
     source: opf/openproject docker/prod/entrypoint.sh
   - match: 'existing PostgreSQL cluster found in'
     role: noise
-    meaning: The ordinary start with data.
+    meaning: Normal when starting with existing data.

@@ -19,7 +19,7 @@ rules:
   - match: '[ConnectionError]: socket hang up'
     class: protocol-mismatch
     object: https
-    meaning: http is spoken to a TLS port.
+    meaning: Plain HTTP is being sent to a TLS port.
     fix: Write https:// in OPENSEARCH_HOSTS.
     source: opensearch-project/OpenSearch-Dashboards#326
   - match: '[ResponseError]: Response Error'

@@ -13,7 +13,7 @@ rules:
   - match: 'No custom admin password found. Please provide a password via the environment variable OPENSEARCH_INITIAL_ADMIN_PASSWORD.'
     class: setting-missing
     object: OPENSEARCH_INITIAL_ADMIN_PASSWORD
-    meaning: From 2.12 on the demo setup wants a password for admin before the first start.
+    meaning: From 2.12 on the demo setup requires a password for admin before the first start.
     fix: Set OPENSEARCH_INITIAL_ADMIN_PASSWORD to a strong password.
     versions: ">=2.12"
     source: opensearch-project/security src/main/java/org/opensearch/security/tools/democonfig/SecuritySettingsConfigurer.java @bb55e64d
@@ -26,19 +26,24 @@ rules:
   - match: 'max virtual memory areas vm.max_map_count [{}] is too low, increase to at least [262144]'
     class: kernel-setting
     object: vm.max_map_count
-    meaning: The kernel of the machine allows a process too few memory maps.
+    meaning: The host kernel's limit on memory maps per process is too low.
     fix: 'Run on the machine: `sudo sysctl -w vm.max_map_count=262144`, and write vm.max_map_count=262144 into /etc/sysctl.conf so that it stays after a restart.'
     source: fork of elastic/elasticsearch BootstrapChecks.java @04ea8717
   - match: 'Likely root cause: java.nio.file.AccessDeniedException: {path}'
     class: path-not-permitted
     object: '{path}'
     meaning: The server may not read or write this path.
-    fix: Give /usr/share/opensearch/data to the user that the container runs as.
+    fix: Make the container's user the owner of /usr/share/opensearch/data.
     source: seen in public reports; opensearch-project/opensearch-build docker/release/dockerfiles/opensearch.al2023.dockerfile @4372bf71
+    examples:
+      match:
+        - |
+          opensearch-1  | Likely root cause: java.nio.file.AccessDeniedException: /usr/share/opensearch/data
+          opensearch-1 exited with code 1
   - match: 'memory locking requested for opensearch process but memory is not locked'
     class: kernel-setting
     object: memlock
-    meaning: bootstrap.memory_lock=true needs a right that the container lacks.
+    meaning: bootstrap.memory_lock=true needs a privilege that the container lacks.
     fix: 'Add ulimits: memlock: -1, or drop the setting.'
     source: fork of elastic/elasticsearch BootstrapChecks.java @04ea8717 (product name changed)
   - match: 'failed to obtain node locks, tried [[{path}]]'
@@ -95,7 +100,7 @@ rules:
   - match: 'cluster-manager not discovered yet'
     class: cluster-membership
     object: discovery.seed_hosts
-    meaning: The node does not find enough others to choose a leader.
+    meaning: The node cannot find enough other nodes to elect a leader.
     fix: For one node set discovery.type=single-node; for more, give all the same cluster.name and discovery.seed_hosts.
     source: seen in public reports
   - match: 'OpenSearch Security Plugin does not exist, disable by default'

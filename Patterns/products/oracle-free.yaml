@@ -47,10 +47,10 @@ rules:
           oracle-free-1 exited with code 1
   - match: 'ORACLE_PASSWORD has been specified but the database is already initialized. The password will be ignored.'
     role: noise
-    meaning: Normal second start.
+    meaning: Normal on every start after the first.
   - match: 'NOTICE: YOU ARE USING AN OLD IMAGE VERSION'
     role: noise
-    meaning: A hint.
+    meaning: A notice that the image is old.
   - match: 'CONTAINER: uncompressing database data files, please wait...'
     role: noise
     meaning: First start; takes a while.

@@ -13,7 +13,7 @@ rules:
     source: open-telemetry/opentelemetry-collector otelcol/internal/configunmarshaler/configs.go @934999fb
   - match: 'references {} "{}" which is not configured'
     class: setting-missing
-    meaning: A pipeline uses a part that is not defined above.
+    meaning: A pipeline uses a component that is not defined above.
     fix: Define it or correct the name.
     source: open-telemetry/opentelemetry-collector otelcol/config.go @934999fb
   - match: 'unable to read the file file:{file}: open {}: no such file or directory'
@@ -52,8 +52,12 @@ rules:
     class: limit-reached
     object: sending_queue
     meaning: The target is unavailable for too long and data is dropped.
-    fix: Repair it; raise the queue.
+    fix: Fix the export target; increase the queue size.
     source: open-telemetry/opentelemetry-collector exporter/exporterhelper/internal/queue/queue.go @934999fb
+    examples:
+      match:
+        - |
+          otel-collector-1  | error Exporting failed. Rejecting data. {"error": "sending queue is full"}
   - match: 'failed to start "{}" receiver: listen tcp {address}: bind: address already in use'
     class: port-taken
     object: '4317'

@@ -13,13 +13,18 @@ rules:
   - match: 'The SECRET_KEY environment variable must be exactly 64 hexadecimal characters'
     class: setting-invalid
     object: SECRET_KEY
-    meaning: The key has a wrong form.
-    fix: Make one with openssl rand -hex 32 and keep it; another key makes stored data unreadable.
+    meaning: The key has the wrong format.
+    fix: Generate one with openssl rand -hex 32 and keep it; another key makes stored data unreadable.
     source: outline/outline server/env.ts @d77dcdf853
+    examples:
+      match:
+        - |
+          outline-1  | The SECRET_KEY environment variable must be exactly 64 hexadecimal characters
+          outline-1 exited with code 1
   - match: 'The database does not support SSL connections. Set the `PGSSLMODE` environment variable to `disable` or enable SSL on your database server.'
     class: tls
     object: PGSSLMODE
-    meaning: PostgreSQL in the stack speaks no TLS.
+    meaning: PostgreSQL in the stack does not have TLS enabled.
     fix: 'Enable TLS on the database: give PostgreSQL a certificate and set ssl=on.'
     source: outline/outline server/storage/database.ts @d77dcdf853
     examples:
@@ -34,7 +39,7 @@ rules:
   - match: 'Ensure special characters in database URL are encoded'
     class: setting-invalid
     object: DATABASE_URL
-    meaning: The address cannot be read.
+    meaning: The database URL cannot be parsed.
     fix: Percent-encode the password.
     source: outline/outline server/storage/database.ts @d77dcdf853
   - match: 'Redis maximum retries exceeded'
@@ -53,8 +58,13 @@ rules:
     class: data-version
     object: postgres
     meaning: The migrations could not be checked or run.
-    fix: Read the error below it; restore the backup if a step was interrupted.
+    fix: Read the error below it. If a step was interrupted, copy the current database and then restore the backup; changes since the backup are lost.
     source: outline/outline server/utils/startup.ts @d77dcdf853
+    examples:
+      match:
+        - |
+          outline-1  | Failed to run database migration checks
+          outline-1 exited with code 1
   - match: 'Enforced https was disabled with FORCE_HTTPS env variable'
     role: noise
-    meaning: The settings ask for this.
+    meaning: Expected with the current settings.

@@ -11,5 +11,10 @@ rules:
     class: path-not-permitted
     object: /app/config/{path}
     meaning: The folder of the settings belongs to another user.
-    fix: 'Give /app/config to the user in user: or PUID.'
+    fix: 'Change the owner of /app/config to the user set in user: or PUID.'
     source: nodejs/node; sct/overseerr Dockerfile and docs/getting-started/installation.md @46a9b244
+    examples:
+      match:
+        - |
+          overseerr-1  | Error: EACCES: permission denied, open '/app/config/settings.json'
+          overseerr-1 exited with code 1

@@ -6,19 +6,19 @@ rules:
   - match: "Database didn't come up in time!"
     class: connection-refused
     object: OWNCLOUD_DB_HOST
-    meaning: The database did not answer while it waited.
+    meaning: The database did not respond in time.
     fix: Set OWNCLOUD_DB_HOST to the service name, and check why the database is not up.
     source: owncloud-docker/base v24.04/overlay/etc/owncloud.d/15-database.sh @30a86dc9
   - match: "Redis didn't come up in time!"
     class: connection-refused
     object: OWNCLOUD_REDIS_HOST
-    meaning: Redis did not answer while it waited.
+    meaning: Redis did not respond in time.
     fix: Set OWNCLOUD_REDIS_HOST to the service name, or OWNCLOUD_REDIS_ENABLED=false.
     source: owncloud-docker/base v24.04/overlay/etc/owncloud.d/15-database.sh @30a86dc9
   - match: "Memcached didn't come up in time!"
     class: connection-refused
     object: OWNCLOUD_MEMCACHED_HOST
-    meaning: Memcached did not answer while it waited.
+    meaning: Memcached did not respond in time.
     fix: Set OWNCLOUD_MEMCACHED_HOST to the service name, or turn it off.
     source: owncloud-docker/base v24.04/overlay/etc/owncloud.d/15-database.sh @30a86dc9
   - class: data-version
@@ -26,8 +26,13 @@ rules:
       - 'Downgrading is not supported and is likely to cause unpredictable issues (from {old} to {new})'
       - 'Updates between multiple major versions and downgrades are unsupported.'
     meaning: The data belongs to another version than this image.
-    fix: Set the tag of the image to the version that the data has, then go up one major version at a time with a backup before each.
+    fix: Set the tag of the image to the version that the data has, then upgrade one major version at a time with a backup before each.
     source: owncloud/core lib/base.php @0db82f53
+    examples:
+      match:
+        - |
+          owncloud-1  | Downgrading is not supported and is likely to cause unpredictable issues (from 10.15.0.2 to 10.14.0.3)
+          owncloud-1 exited with code 1
   - class: path-not-permitted
     match:
       - 'Cannot write into "config" directory'
@@ -40,8 +45,13 @@ rules:
     class: module-missing
     object: OWNCLOUD_APPS_INSTALL
     meaning: The app is not there for this version, or the marketplace cannot be reached.
-    fix: 'Take {app} out of OWNCLOUD_APPS_INSTALL; what the image has belongs in OWNCLOUD_APPS_ENABLE.'
+    fix: 'Take {app} out of OWNCLOUD_APPS_INSTALL. Apps included in the image belong in OWNCLOUD_APPS_ENABLE.'
     source: owncloud-docker/base v24.04/overlay/etc/owncloud.d/40-apps.sh @30a86dc9
+    examples:
+      match:
+        - |
+          owncloud-1  | failed to install app 'calendar' from the marketplace.
+          owncloud-1 exited with code 1
   - match: 'Skipping chown as requested...'
     role: noise
-    meaning: The settings ask for this.
+    meaning: Expected with the current settings.

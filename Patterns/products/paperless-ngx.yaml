@@ -72,8 +72,12 @@ rules:
     class: path-not-permitted
     object: '{folder}'
     meaning: The container runs as a user that may not write there.
-    fix: Give the host folder to that user.
+    fix: Make that user the owner of the host folder.
     source: paperless-ngx/paperless-ngx docker/rootfs/etc/s6-overlay/s6-rc.d/init-folders/run @b0e0e8a35
+    examples:
+      match:
+        - |
+          paperless-ngx-1  | No write permission to /usr/src/paperless/consume
   - match: 'Redis ping #{} failed.'
     role: noise
     meaning: Normal while Redis starts, if it stops after a few tries.

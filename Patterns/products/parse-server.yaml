@@ -9,13 +9,13 @@ rules:
       - 'You must provide an appId!'
       - 'You must provide a masterKey!'
     object: PARSE_SERVER_APPLICATION_ID
-    meaning: The name and the key of the app are not given.
+    meaning: The application ID and master key are not set.
     fix: Set PARSE_SERVER_APPLICATION_ID and PARSE_SERVER_MASTER_KEY.
     source: parse-community/parse-server src/ParseServer.js @7ea2a295
   - match: 'You must provide a serverURL!'
     class: setting-missing
     object: PARSE_SERVER_URL
-    meaning: Its own address is not given.
+    meaning: The server's own URL is not set.
     fix: 'Set PARSE_SERVER_URL=http://localhost:1337/parse.'
     source: parse-community/parse-server src/ParseServer.js @7ea2a295
   - match: 'Invalid key(s) found in Parse Server configuration: {keys}'

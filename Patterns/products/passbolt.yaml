@@ -13,7 +13,7 @@ rules:
   - match: 'Both {variable} and {file} are set (but are exclusive)'
     class: setting-invalid
     object: '{variable}'
-    meaning: A value is given twice, plainly and as a file.
+    meaning: A value is given twice, directly and as a file.
     fix: Keep one of the two.
     source: passbolt/passbolt_docker scripts @7c9e247f
   - match: 'The key {fingerprint} was not found in the keyring'
@@ -33,7 +33,7 @@ rules:
     meaning: Set it; links in mails need it.
   - match: 'An attempt to adjust the JWT keypair permission failed.'
     role: noise
-    meaning: Fine for keys of your own that can be read.
+    meaning: Harmless if you supply your own keys and they are readable.
   - match: 'is deprecated, point your docker volume to'
     role: noise
     meaning: The old path still works.

@@ -14,7 +14,7 @@ rules:
   - match: 'system ID mismatch, node {node} belongs to a different cluster: {id} != {other}'
     class: cluster-membership
     object: '{node}'
-    meaning: The data folder of this node was made by another cluster than the one that the store knows.
+    meaning: This node's data folder was created by a different cluster from the one recorded in the configuration store.
     fix: Find out which data is the right one, and copy both folders before anything else; then give the new cluster a scope of its own.
     source: patroni/patroni patroni/ha.py @de6b22c8
   - match: "Can't start; there is already a node named '{node}' running"
@@ -25,7 +25,7 @@ rules:
     source: patroni/patroni patroni/__main__.py @de6b22c8
   - match: 'No initialize key in DCS and PostgreSQL is running as replica, aborting start'
     class: cluster-membership
-    meaning: The store of the cluster is empty, and this node was a replica.
+    meaning: The cluster's configuration store (DCS) is empty, and this node was a replica.
     fix: Start the node that was the primary first.
     source: patroni/patroni patroni/ha.py @de6b22c8
   - match: 'Error when fetching backup: pg_basebackup exited with code={code}'
@@ -37,7 +37,7 @@ rules:
   - match: 'post_init script {script} returned non-zero code {code}'
     class: setting-invalid
     object: post_init
-    meaning: The script of the first start failed, so the new cluster was thrown away again.
+    meaning: The post_init script failed on the first start, so the new cluster was discarded.
     fix: 'Correct {script}.'
     source: patroni/patroni patroni/postgresql/bootstrap.py @de6b22c8
   - match: 'Etcd3 authentication failed: {cause}'

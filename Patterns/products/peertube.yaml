@@ -9,15 +9,20 @@ rules:
   - match: 'secrets.peertube is missing in config. Generate one using `openssl rand -hex 32`'
     class: setting-missing
     object: PEERTUBE_SECRET
-    meaning: The key of the instance is not given.
+    meaning: The instance's secret is not set.
     fix: Set PEERTUBE_SECRET to the output of openssl rand -hex 32 and keep it.
     source: Chocobozzz/PeerTube server/core/initializers/checker-after-init.ts
   - match: 'You need to enable at least Web Video transcoding or HLS transcoding.'
     class: setting-invalid
     object: transcoding
-    meaning: Transcoding is on, but both of its kinds are off.
-    fix: Turn on one of the two, or transcoding off.
+    meaning: Transcoding is on, but both Web Video and HLS transcoding are off.
+    fix: Turn on one of the two, or turn transcoding off.
     source: Chocobozzz/PeerTube server/core/initializers/checker-after-init.ts
+    examples:
+      match:
+        - |
+          peertube-1  | You need to enable at least Web Video transcoding or HLS transcoding.
+          peertube-1 exited with code 1
   - match: 'object_storage.{kind}.bucket_name should be set when object storage support is enabled.'
     class: setting-missing
     object: 'object_storage.{kind}.bucket_name'
@@ -34,8 +39,12 @@ rules:
     class: setting-invalid
     object: PEERTUBE_WEBSERVER_HOSTNAME
     meaning: The data belongs to another domain, so other servers will not talk to it.
-    fix: Set PEERTUBE_WEBSERVER_HOSTNAME back to the first name, or run npm run update-host after a backup.
+    fix: Set PEERTUBE_WEBSERVER_HOSTNAME back to the original host name, or run npm run update-host after a backup.
     source: Chocobozzz/PeerTube server/core/initializers/checker-after-init.ts
+    examples:
+      match:
+        - |
+          peertube-1  | It seems PeerTube was started (and created some data) with another domain name.
   - match: should not be in the production directory of PeerTube.
     class: setting-invalid
     object: storage
@@ -44,7 +53,7 @@ rules:
     source: Chocobozzz/PeerTube server/core/initializers/checker-after-init.ts
   - match: 'SMTP is not configured so the contact form will not work.'
     role: noise
-    meaning: It serves without mail.
+    meaning: PeerTube runs, but cannot send email.
   - match: 'did not match any deployment config file names.'
     role: noise
     meaning: The settings come from the environment.

@@ -8,7 +8,7 @@ rules:
   - match: 'Setup pgbouncer config error! You must set DB_HOST env'
     class: setting-missing
     object: DB_HOST
-    meaning: The image (edoburu) does not know the database server.
+    meaning: No database host is set for the image (edoburu).
     fix: Set DB_HOST or DATABASE_URL.
     source: edoburu/docker-pgbouncer entrypoint.sh @91a581b7
   - match: 'cannot load config file{cause}'
@@ -24,14 +24,22 @@ rules:
   - match: 'password authentication failed'
     class: wrong-credentials
     meaning: The client's password differs from userlist.txt.
-    fix: With scram-sha-256 store the same secret as the server or the plain text.
+    fix: With scram-sha-256, store the same SCRAM secret in userlist.txt as on the server.
     source: pgbouncer/pgbouncer src/client.c @13a344f2
+    examples:
+      match:
+        - |
+          pgbouncer-1  | WARNING C-0x55d0: shop/app@172.18.0.3:41236 pooler error: password authentication failed
   - match: 'server login failed: wrong password type'
     class: protocol-mismatch
     object: auth_type
     meaning: The stored form of the password does not match what the server asks for, usually md5 with a newer PostgreSQL.
-    fix: Set AUTH_TYPE=scram-sha-256 and give the password in plain text.
+    fix: Restrict access to the files that hold the password, and keep them out of version control. Then set AUTH_TYPE=scram-sha-256 and give the password in plain text.
     source: pgbouncer/pgbouncer src/proto.c @13a344f2
+    examples:
+      match:
+        - |
+          pgbouncer-1  | server login failed: wrong password type
   - match: 'no such database: {database}'
     class: database-not-prepared
     object: '{database}'
@@ -52,7 +60,7 @@ rules:
   - match: 'no more connections allowed (max_client_conn)'
     class: limit-reached
     object: max_client_conn
-    meaning: More clients want a connection than allowed.
+    meaning: The client connection limit has been reached.
     fix: Raise MAX_CLIENT_CONN, or close unused connections in the clients.
     raises: MAX_CLIENT_CONN
     source: pgbouncer/pgbouncer src/client.c @13a344f2

@@ -16,14 +16,24 @@ rules:
     class: data-version
     object: '{version}'
     meaning: MariaDB is too old for this PhotoPrism.
-    fix: Choose the newer MariaDB tag of the example, with MARIADB_AUTO_UPGRADE set.
+    fix: Back up the database first. Choose the newer MariaDB tag of the example, with MARIADB_AUTO_UPGRADE set.
     source: photoprism/photoprism internal/config/config_db.go @382ffa899
+    examples:
+      match:
+        - |
+          photoprism-1  | config: MariaDB 10.3.39 is not supported, see https://docs.photoprism.app/getting-started/#databases
+          photoprism-1 exited with code 1
   - match: 'config: MySQL {version} is not supported, see {address}'
     class: data-version
     object: '{version}'
     meaning: Only new MySQL versions are accepted.
-    fix: Use the supported version or MariaDB.
+    fix: Back up the database first. Use the supported MySQL version, or load a dump into MariaDB on a new volume.
     source: photoprism/photoprism internal/config/config_db.go @382ffa899
+    examples:
+      match:
+        - |
+          photoprism-1  | config: MySQL 5.7.44 is not supported, see https://docs.photoprism.app/getting-started/#databases
+          photoprism-1 exited with code 1
   - match: 'config: {memory} of memory detected, {needed} GB required'
     class: out-of-memory
     object: '{memory}'
@@ -46,8 +56,13 @@ rules:
     class: path-not-permitted
     object: '{path}'
     meaning: The container's user may not write there.
-    fix: 'Give the folder to the uid of PHOTOPRISM_UID or of user: in the compose file.'
+    fix: 'Change the owner of the folder to the uid set in PHOTOPRISM_UID or in user: in the compose file.'
     source: photoprism/photoprism internal/config/error.go @382ffa899
+    examples:
+      match:
+        - |
+          photoprism-1  | failed to create the directory /photoprism/storage, check configuration and permissions
+          photoprism-1 exited with code 1
   - match: 'directory path {path} is a file, please check your configuration'
     class: file-missing
     object: '{path}'
@@ -68,4 +83,4 @@ rules:
     source: photoprism/photoprism internal/config/config_db.go @382ffa899
   - match: 'init: updating filesystem permissions'
     role: noise
-    meaning: The first start sets owners; it can take long on a big library.
+    meaning: The first start sets file ownership, which can take a long time on a big library.

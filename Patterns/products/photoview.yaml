@@ -20,12 +20,17 @@ rules:
   - match: 'Could not migrate database: {cause}'
     class: data-version
     meaning: The schema cannot be migrated to this version.
-    fix: Restore a backup with the earlier image, or fix what the line names.
+    fix: Copy the current database first. Then fix the error in the line, or restore a backup with the earlier image; changes since the backup are lost.
     source: photoview/photoview api/server.go @91cbeb41
+    examples:
+      match:
+        - |
+          photoview-1  | Could not migrate database: unsupported file format
+          photoview-1 exited with code 1
   - match: 'Could not initialize face detector: {cause}'
     class: file-missing
     object: '/app/data/models'
-    meaning: The models for faces cannot be read.
+    meaning: The face detection models cannot be read.
     fix: Do not mount over /app/data.
     source: photoview/photoview api/server.go @91cbeb41
   - match: 'No .env file found. If Photoview runs in Docker, this is expected and correct.'

@@ -10,7 +10,7 @@ rules:
   - match: 'Waiting for database migrations to complete...'
     class: not-ready-yet
     object: migrator
-    meaning: It waits for the container migrator, which makes the tables.
+    meaning: Plane is waiting for the migrator container to create the tables.
     fix: Look at the log of migrator; start it again if it ended with an error.
     source: makeplane/plane apps/api/plane/db/management/commands/wait_for_migrations.py @4ca6d6c7
   - match: "Access to the bucket '{name}' is forbidden."

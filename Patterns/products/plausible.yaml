@@ -19,15 +19,25 @@ rules:
     class: setting-missing
     object: SECRET_KEY_BASE
     meaning: The secret is missing.
-    fix: Make one with openssl rand -base64 48.
+    fix: Generate one with openssl rand -base64 48.
     source: plausible/analytics config/runtime.exs @0054c9fc9661
+    examples:
+      match:
+        - |
+          plausible-1  | SECRET_KEY_BASE configuration option is required.
+          plausible-1 exited with code 1
   - match: 'SECRET_KEY_BASE must be at least 64 bytes long.'
     class: setting-invalid
     object: SECRET_KEY_BASE
     meaning: The secret is too short.
-    fix: Make one of 64 characters.
+    fix: Generate a secret of 64 characters.
     versions: "=1"
     source: plausible/analytics config/runtime.exs @0054c9fc9661
+    examples:
+      match:
+        - |
+          plausible-1  | SECRET_KEY_BASE must be at least 64 bytes long.
+          plausible-1 exited with code 1
   - match: 'Unknown mailer_adapter; expected SMTPAdapter or PostmarkAdapter'
     class: setting-invalid
     object: MAILER_ADAPTER

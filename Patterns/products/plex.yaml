@@ -21,7 +21,7 @@ rules:
     meaning: The look-up of a newer version failed; Plex starts with the version that it has.
   - match: 'Attempting to obtain server token from claim token'
     role: noise
-    meaning: 'Normal with PLEX_CLAIM; if no line about success follows, the token was refused, as it lives only minutes: get a new one.'
+    meaning: 'Normal with PLEX_CLAIM; if no line about success follows, the token was refused, as it expires within minutes: get a new one.'
   - match: 'Critical: libusb_init failed'
     role: noise
     meaning: Plex looks for a TV tuner on USB; without one it says this.

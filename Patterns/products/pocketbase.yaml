@@ -13,5 +13,4 @@ rules:
     class: data-version
     object: pb_migrations
     meaning: A migration of the schema fails, usually after an upgrade from 0.22 or older, or because the collection is there already.
-    fix: 'Restore the copy of pb_data with the version that it had, correct {file}, then try again.'
     source: pocketbase/pocketbase core/migrations_runner.go @5d217ddb

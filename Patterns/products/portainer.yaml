@@ -11,8 +11,13 @@ rules:
     class: data-version
     object: portainer.db
     meaning: The data was used by a newer version.
-    fix: Use the newer image tag again, or restore a copy from /data/backups.
+    fix: Use the newer image tag again. To downgrade instead, copy /data and then restore a backup from /data/backups; changes since the backup are lost.
     source: portainer/portainer api/cmd/portainer/main.go @cc751674
+    examples:
+      match:
+        - |
+          portainer-1  | The database schema version does not align with the server version. Please consider reverting to the previous server version or addressing the database migration issue.
+          portainer-1 exited with code 1
   - match: 'is set for Portainer Business Edition'
     class: data-version
     object: edition
@@ -23,8 +28,13 @@ rules:
     class: data-version
     object: portainer.db
     meaning: The upgrade of the data failed.
-    fix: Restore the copy from /data/backups and go up in smaller steps.
+    fix: Copy /data, then restore the backup from /data/backups; changes since the backup are lost. Upgrade in smaller steps.
     source: portainer/portainer api/cmd/portainer/main.go @cc751674
+    examples:
+      match:
+        - |
+          portainer-1  | failed migration
+          portainer-1 exited with code 1
   - match: 'failed opening store{cause}'
     class: data-locked
     object: portainer.db
@@ -35,8 +45,13 @@ rules:
     class: data-damaged
     object: updating
     meaning: An upgrade was interrupted.
-    fix: Restore the copy; a new file loses users and settings, not the containers.
+    fix: Copy /data, then restore the backup; changes since the backup are lost.
     source: portainer/portainer api/dataservices/errors/errors.go @cc751674
+    examples:
+      match:
+        - |
+          portainer-1  | database is currently in updating state. Failed prior upgrade. Please restore from backup or delete the database and restart Portainer
+          portainer-1 exited with code 1
   - match: 'The portainer database is encrypted, but no secret was loaded'
     class: wrong-credentials
     object: portainer secret
@@ -65,13 +80,17 @@ rules:
   - match: 'the Portainer instance timed out for security purposes. To re-enable your Portainer instance, you will need to restart Portainer.'
     class: not-ready-yet
     object: administrator
-    meaning: Nobody made the first user within five minutes.
-    fix: Restart it and open the page at once.
+    meaning: The first user was not created within five minutes.
+    fix: Restart Portainer and open the web UI immediately.
     source: portainer/portainer api/adminmonitor/admin_monitor.go @cc751674
+    examples:
+      match:
+        - |
+          portainer-1  | the Portainer instance timed out for security purposes. To re-enable your Portainer instance, you will need to restart Portainer.
   - match: 'client version {} is too old. Minimum supported API version is'
     class: protocol-mismatch
     object: /var/run/docker.sock
-    meaning: An older Portainer with Engine 29 or later.
+    meaning: This Portainer version is too old for Docker Engine 29 or later.
     fix: Update Portainer to a release made after Engine 29 (end of 2025).
     source: moby/moby daemon/server/middleware/version.go @b985e231
   - match: 'encryption key file not present'

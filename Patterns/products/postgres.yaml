@@ -60,20 +60,24 @@ rules:
   - match: 'could not open file "{path}": Permission denied'
     class: path-not-permitted
     object: '{path}'
-    meaning: A file of the data folder does not belong to the user of the server.
-    fix: 'If {path} is in the data folder, give that back to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R postgres:postgres /var/lib/postgresql`'
+    meaning: A file in the data folder is not owned by the user that the server runs as.
+    fix: 'If {path} is in the data folder, restore that folder''s owner: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R postgres:postgres /var/lib/postgresql`'
     source: orioledb/postgres src/backend/storage/file/fd.c @6aeb4e48
+    examples:
+      match:
+        - |
+          postgres-1  | FATAL:  could not open file "global/pg_filenode.map": Permission denied
   - match: 'role "{user}" does not exist'
     class: database-not-prepared
     any-program: true
     object: '{user}'
-    meaning: The client logs in as a role that this cluster never got, often because the volume was made with another POSTGRES_USER.
+    meaning: The client logs in as a role that was never created in this cluster, often because the volume was made with another POSTGRES_USER.
     fix: Let the client or the health check (pg_isready -U) use the name in POSTGRES_USER. Create the role only if a client needs its own.
     source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48
   - match: 'psql:/docker-entrypoint-initdb.d/{script}:{line}: ERROR:'
     class: database-not-prepared
     object: /docker-entrypoint-initdb.d/{script}
-    meaning: A script of the first start failed, so the database is only half prepared; it is not tried again on later starts.
+    meaning: An init script failed, so the database is only partly initialised. The script is not run again on later starts.
     fix: 'The image runs its scripts only at the first start. Correct {script}, take out what has already run, and run it with `{sql} -1 -v ON_ERROR_STOP=1 -f /docker-entrypoint-initdb.d/{script}`.'
     source: seen in public reports
   - match: 'database "{database}" does not exist'
@@ -94,8 +98,13 @@ rules:
     any-program: true
     object: '{library}'
     meaning: shared_preload_libraries (or a function of the database) names a library that this image does not have.
-    fix: Use the image that brings the extension (timescale, postgis, pgvector ...) or take the name out of the setting.
+    fix: Use the image that includes the extension (timescale, postgis, pgvector ...) or take the name out of the setting.
     source: orioledb/postgres src/bin/initdb/initdb.c @6aeb4e48
+    examples:
+      match:
+        - |
+          postgres-1  | FATAL:  could not access file "timescaledb": No such file or directory
+          postgres-1 exited with code 1
   - match: 'extension "{extension}" is not available'
     class: module-missing
     any-program: true
@@ -119,19 +128,24 @@ rules:
   - match: 'environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes'
     class: setting-missing
     object: POSTGRESQL_PASSWORD
-    meaning: The Bitnami image wants a password before the first start.
+    meaning: The Bitnami image requires a password before the first start.
     fix: Set POSTGRESQL_PASSWORD; newer tags also read POSTGRES_PASSWORD.
     source: bitnami/bitnami-docker-postgresql libpostgresql.sh @9feb666c
   - match: '"{path}" is not a valid data directory'
     class: data-damaged
     object: '{path}'
     meaning: 'The folder has files in it, but PG_VERSION is missing: a copy that was not finished, or the wrong folder.'
-    fix: Mount the folder that holds PG_VERSION, or restore a backup.
+    fix: Mount the folder that holds PG_VERSION. If there is none, copy the current folder and then restore a backup; changes since the backup are lost.
     source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48
+    examples:
+      match:
+        - |
+          postgres-1  | FATAL:  "/var/lib/postgresql/data" is not a valid data directory
+          postgres-1 exited with code 1
   - match: 'could not write lock file "{lockfile}": No space left on device'
     class: disk-full
     object: '{lockfile}'
-    meaning: The disk under the data folder is full, so the server cannot start.
+    meaning: The disk that holds the data folder is full, so the server cannot start.
     fix: 'Free space on that disk: `docker system df` shows what Docker uses. Never delete files in pg_wal by hand.'
     source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48
   - match: 'could not map anonymous shared memory: Cannot allocate memory'
@@ -144,45 +158,45 @@ rules:
   - match: 'was terminated by signal 9: Killed'
     class: out-of-memory
     object: mem_limit
-    meaning: A process of the server was killed, usually because memory ran out; all connections are cut and it recovers.
+    meaning: A process of the server was killed, usually because memory ran out; all connections are closed and the server recovers.
     usual-fix: true
     fix: Raise the memory limit of the service, or lower work_mem and the number of connections.
     source: orioledb/postgres src/backend/postmaster/postmaster.c @6aeb4e48
   - match: 'could not create any TCP/IP sockets'
     class: port-taken
     object: listen_addresses
-    meaning: The server can open its port on no address; the line before says why.
+    meaning: The server cannot bind its port on any address; the line before says why.
     fix: Change the port, stop the other server, or correct listen_addresses.
     source: orioledb/postgres src/backend/postmaster/postmaster.c @6aeb4e48
   - match: 'database is not accepting commands to avoid wraparound data loss'
     class: limit-reached
     object: autovacuum
-    meaning: The server stops writes because old rows were not cleaned for too long.
+    meaning: The server stops writes because old rows were not vacuumed for too long.
     fix: Run VACUUM in that database as a superuser; look for old prepared transactions and replication slots.
     source: orioledb/postgres doc/src/sgml/maintenance.sgml @6aeb4e48
   - match: 'database system was not properly shut down; automatic recovery in progress'
     role: noise
-    meaning: The last stop was a kill; recovery runs by itself.
+    meaning: The server was killed last time; recovery runs automatically.
   - match: 'already exists, skipping'
     role: noise
     meaning: A statement with IF NOT EXISTS found its table or index in place.
   - match: 'incomplete startup packet'
     role: noise
     any-program: true
-    meaning: A port probe opened a connection and closed it without talking.
+    meaning: A port probe opened a connection and closed it without sending data.
   - match: 'invalid length of startup packet'
     role: noise
     any-program: true
     meaning: Something that does not speak the protocol (a port probe, HTTP) connected.
   - match: 'PostgreSQL Database directory appears to contain a database; Skipping initialization'
     role: noise
-    meaning: Normal second start; it also means that POSTGRES_ variables and init scripts are not used.
+    meaning: Normal on every start after the first; it also means that POSTGRES_ variables and init scripts are not used.
   - match: 'initdb: warning: enabling "trust" authentication for local connections'
     role: noise
     meaning: Printed on every first start.
   - match: 'PostgreSQL init process complete; ready for start up.'
     role: noise
-    meaning: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
+    meaning: Initialisation has finished. The server starts only after this line, so it may not be accepting connections yet.
   - match: 'duplicate key value violates unique constraint'
     role: noise
     meaning: One statement of a client was refused; the server is healthy.
@@ -256,7 +270,7 @@ rules:
         class: wrong-credentials
         any-program: true
         object: '{user}'
-        meaning: A client sent another password than the one stored in the data folder, or that role is not there.
+        meaning: The client's password does not match the one stored in the data folder, or that role does not exist.
         fix: 'POSTGRES_PASSWORD only applies to the first start on an empty volume: change it with ALTER ROLE, or make the client use the old one.'
         source: orioledb/postgres src/backend/libpq/auth.c @6aeb4e48
       - match: 'fe_sendauth: no password supplied'
@@ -331,7 +345,7 @@ rules:
         class: setting-invalid
         any-program: true
         object: '{parameter}'
-        meaning: This version does not know that setting, or the extension that brings it is not loaded.
+        meaning: This version does not know that setting, or the extension that provides it is not loaded.
         fix: 'Remove {parameter} from command: or postgresql.conf, or correct its spelling.'
         source: orioledb/postgres src/backend/utils/misc/guc.c @6aeb4e48
       - match: 'configuration file "{path}" contains errors'
@@ -367,7 +381,7 @@ rules:
       - match: 'terminating connection due to administrator command'
         role: noise
         any-program: true
-        meaning: Clients are cut because the server stops or restarts, as in the first start.
+        meaning: Clients are disconnected because the server is stopping or restarting, as it does during the first start.
       - match: 'Connection terminated unexpectedly'
         class: peer-unreachable
         any-program: true
@@ -602,7 +616,7 @@ rules:
       - match: 'could not write to file "{path}": No space left on device'
         class: disk-full
         object: '{path}'
-        meaning: The disk under the data folder is full while the log is being written, and the server stops.
+        meaning: The disk that holds the data folder is full while the log is being written, and the server stops.
         fix: Free space on the disk of the volume (old images, logs, replication slots); never delete files in pg_wal by hand.
         source: orioledb/postgres src/backend/postmaster/postmaster.c @6aeb4e48
       - 'could not create file "{path}": No space left on device'
@@ -707,7 +721,7 @@ rules:
         - '2026-01-05 10:00:00.000 UTC [1] LOG:  checkpoint starting: time'
 
   - id: postgres/already-exists
-    title: 'A statement creates what already exists'
+    title: 'A statement tries to create an object that already exists'
     severity: neutral
     in: text
     match:
@@ -762,7 +776,7 @@ rules:
         - '2026-01-05 10:00:00.000 UTC [1] LOG:  checkpoint starting: time'
 
   - id: postgres/shm-too-small
-    title: 'PostgreSQL gets no shared memory: /dev/shm is too small'
+    title: 'PostgreSQL cannot allocate shared memory: /dev/shm is too small'
     severity: error
     match:
       - 'could not resize shared memory segment "{segment}" to {bytes:int} bytes: No space left on device'
@@ -781,7 +795,7 @@ rules:
     match:
       - match: 'received fast shutdown request'
         role: noise
-        meaning: Somebody stopped the container, or the first start switches from the private to the public server.
+        meaning: Somebody stopped the container, or the first start switches from the temporary server to the real one.
       - 'received smart shutdown request'
     source: 'postgres/postgres src/backend, and recordings of 14 to 16'
     examples:
@@ -797,7 +811,7 @@ rules:
     match:
       - match: 'the database system is starting up'
         role: noise
-        meaning: A client came before recovery was done; it may try again in a moment.
+        meaning: A client connected before recovery had finished; it may try again in a moment.
       - match: 'the database system is in recovery mode'
         class: not-ready-yet
         any-program: true

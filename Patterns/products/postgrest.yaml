@@ -39,13 +39,13 @@ rules:
     source: PostgREST/postgrest src/library/PostgREST/Error.hs @48346789
   - match: 'Error in config {cause}'
     class: setting-invalid
-    meaning: A setting has a value that it does not take.
+    meaning: A setting has an invalid value.
     fix: Correct what the line names.
     source: PostgREST/postgrest src/library/PostgREST/Config.hs @48346789
   - match: 'Malformed proxy uri, a correct example: https://example.com:8443/basePath'
     class: setting-invalid
     object: PGRST_OPENAPI_SERVER_PROXY_URI
-    meaning: The public address cannot be read.
+    meaning: The public URL cannot be parsed.
     fix: 'Write it with https:// in front.'
     source: PostgREST/postgrest src/library/PostgREST/Config.hs @48346789
   - match: 'in the schema cache'

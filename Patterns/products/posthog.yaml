@@ -21,4 +21,4 @@ rules:
     source: seen in public reports
   - match: 'You indicated your instance is behind a proxy (IS_BEHIND_PROXY env var),'
     role: noise
-    meaning: Set TRUSTED_PROXIES to get true addresses.
+    meaning: Set TRUSTED_PROXIES to get the real client addresses.

@@ -13,8 +13,13 @@ rules:
     class: connection-refused
     object: gmysql-host
     meaning: The database cannot be opened.
-    fix: Check host, name, user and password of the backend, and that its tables were made.
+    fix: Check host, name, user and password of the backend, and that its tables have been created.
     source: PowerDNS/pdns modules @20096dc7
+    examples:
+      match:
+        - |
+          powerdns-1  | Unable to launch gmysql connection: Unable to connect to database
+          powerdns-1 exited with code 1
   - match: "Trying to set unknown setting '{setting}'"
     class: setting-invalid
     object: '{setting}'

@@ -9,6 +9,6 @@ rules:
   - match: 'Failed to reach API at {url}'
     class: connection-refused
     object: '{url}'
-    meaning: The worker does not reach the server.
+    meaning: The worker cannot reach the server.
     fix: Set PREFECT_API_URL=http://prefect-server:4200/api with the name of the server.
     source: PrefectHQ/prefect @ce79dd3d

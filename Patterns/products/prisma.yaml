@@ -6,15 +6,20 @@ rules:
   - match: "P1001: Can't reach database server at {host}:{port}"
     class: connection-refused
     object: '{host}:{port}'
-    meaning: Nothing listens there, usually because the database still starts or the host is localhost.
+    meaning: Nothing listens there, usually because the database is still starting or the host is localhost.
     fix: Use the service name in DATABASE_URL and wait for the database with a healthcheck.
     source: prisma/prisma packages/client-engine-runtime/src/user-facing-error.ts @7.9.1
   - match: 'Authentication failed against the database server, the provided database credentials for `{user}` are not valid'
     class: wrong-credentials
     object: '{user}'
     meaning: The login is refused.
-    fix: Make DATABASE_URL equal to the database container's user and password; percent-encode special characters.
+    fix: Use the database container's user and password in DATABASE_URL; percent-encode special characters.
     source: prisma/prisma packages/client-engine-runtime/src/user-facing-error.ts @7.9.1
+    examples:
+      match:
+        - |
+          prisma-1  | Authentication failed against the database server, the provided database credentials for `app` are not valid
+          prisma-1 exited with code 1
   - match: 'Database `{name}` does not exist on the database server'
     class: database-not-prepared
     object: '{name}'
@@ -55,12 +60,17 @@ rules:
   - match: 'migrate found failed migrations in the target database'
     class: database-not-prepared
     object: _prisma_migrations
-    meaning: An earlier migration stopped half-way, so no new one is done.
+    meaning: An earlier migration stopped half-way, so no new one is applied.
     fix: Back up the database. Undo the steps that ran and use npx prisma migrate resolve --rolled-back NAME, or finish them by hand and use --applied NAME; both only record the state.
     source: seen in public reports
   - match: 'The database schema is not empty'
     class: data-version
     object: DATABASE_URL
     meaning: The database has tables that were not made by these migrations.
-    fix: Check DATABASE_URL. If the tables already equal the first migration, record it with npx prisma migrate resolve --applied NAME, which does not run it.
+    fix: Check DATABASE_URL. If the tables already match the first migration, record it with npx prisma migrate resolve --applied NAME, which does not run it.
     source: seen in public reports
+    examples:
+      match:
+        - |
+          prisma-1  | The database schema is not empty
+          prisma-1 exited with code 1

@@ -1,4 +1,5 @@
 product: prometheus-exporters
+title: a Prometheus exporter
 images: [prom/node-exporter, quay.io/prometheus/node-exporter, prom/blackbox-exporter, quay.io/prometheus/blackbox-exporter, prom/mysqld-exporter, prometheuscommunity/postgres-exporter, quay.io/prometheuscommunity/postgres-exporter, oliver006/redis_exporter, prom/snmp-exporter, prom/pushgateway]
 rules:
   - role: ready

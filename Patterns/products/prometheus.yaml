@@ -25,9 +25,13 @@ rules:
     source: prometheus/prometheus config/config.go @d15adb9a
   - match: 'Encountered WAL read error, attempting repair'
     class: data-damaged
-    meaning: The log was cut by a hard stop; it is repaired by dropping the damaged end.
-    fix: 'Nothing, if "Successfully repaired WAL" follows. Otherwise copy the data folder first: the wal folder holds the newest samples.'
+    meaning: The write-ahead log was truncated by a hard stop; it is repaired by dropping the damaged end.
+    fix: 'No action is needed if "Successfully repaired WAL" follows. Otherwise copy the data folder first: the wal folder holds the newest samples.'
     source: prometheus/prometheus tsdb/db.go @d15adb9a
+    examples:
+      match:
+        - |
+          prometheus-1  | Encountered WAL read error, attempting repair
   - match: 'Unable to start web listener'
     class: port-taken
     object: '9090'
@@ -39,7 +43,7 @@ rules:
     meaning: Normal.
   - match: 'Error on ingesting out-of-order samples'
     role: noise
-    meaning: A target gives old time stamps; others are not touched.
+    meaning: A target sends samples with old timestamps; other targets are not affected.
 
   - id: prometheus/already-running
     title: 'Another Prometheus uses the data folder'
@@ -67,8 +71,13 @@ rules:
         class: file-missing
         object: /etc/prometheus/prometheus.yml
         meaning: The configuration is missing, is a folder, or has an error; the err field tells which.
-        fix: Mount the file; if it was missing on the host at the first up, remove the folder made in its place.
+        fix: Mount the file; if it was missing on the host at the first start, remove the folder created in its place.
         source: prometheus/prometheus cmd/prometheus/main.go @d15adb9a
+        examples:
+          match:
+            - |
+              prometheus-1  | Error loading config (--config.file=/etc/prometheus/prometheus.yml)
+              prometheus-1 exited with code 1
     unless:
       - 'permission denied'
     also: [prometheus/config-missing]

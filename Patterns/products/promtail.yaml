@@ -17,7 +17,7 @@ rules:
     source: grafana/loki clients/pkg/promtail/client/client.go @v3.6.0
   - match: 'final error sending batch'
     class: setting-invalid
-    meaning: Loki refused a batch permanently, with 400 (old or wrong lines), 429 (too much) or 404 (wrong address).
+    meaning: Loki refused a batch permanently, with 400 (old or invalid lines), 429 (rate limit) or 404 (wrong address).
     fix: >-
       Check that Loki runs at the URL under clients. Status 429 means that a rate limit of Loki is too low, and 400 that
       it rejects the entries.

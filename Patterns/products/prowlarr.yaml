@@ -9,9 +9,14 @@ rules:
   - match: 'AppFolder {path} is not writable'
     class: path-not-permitted
     object: '{path}'
-    meaning: The user of PUID may not write to the config folder.
-    fix: Give the host folder to PUID:PGID.
+    meaning: The user set in PUID has no permission to write to the config folder.
+    fix: Change the owner of the host folder to PUID:PGID.
     source: Prowlarr/Prowlarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @0ffcfccf1
+    examples:
+      match:
+        - |
+          prowlarr-1  | AppFolder /config is not writable
+          prowlarr-1 exited with code 1
   - match: 'This can happen if another instance of Prowlarr is already running another application is using the same port (default: 9696) or the user has insufficient permissions'
     class: port-taken
     object: '9696'
@@ -22,14 +27,24 @@ rules:
     class: data-damaged
     object: config.xml
     meaning: The settings file was truncated.
-    fix: Put back config.xml from the Backups folder.
+    fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost.
     source: Prowlarr/Prowlarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0ffcfccf1
+    examples:
+      match:
+        - |
+          prowlarr-1  | /config/config.xml is corrupt. Please delete the config file and Prowlarr will recreate it.
+          prowlarr-1 exited with code 1
   - match: 'Error creating main database{cause}'
     class: data-damaged
     object: prowlarr.db
-    meaning: The database is locked, damaged or newer.
-    fix: Keep /config off network shares; restore a backup if it is malformed.
+    meaning: The database is locked, damaged or from a newer version.
+    fix: Keep /config off network shares. If the database is malformed, copy it and then restore a backup; changes since the backup are lost.
     source: Prowlarr/Prowlarr src/NzbDrone.Core/Datastore/DbFactory.cs @0ffcfccf1
+    examples:
+      match:
+        - |
+          prowlarr-1  | Error creating main database: database disk image is malformed
+          prowlarr-1 exited with code 1
   - match: "Access to the path '{path}' is denied"
     class: path-not-permitted
     object: '{path}'

@@ -18,7 +18,7 @@ rules:
   - match: 'Current RLIMIT_NOFILE is very low: {limit}'
     class: limit-reached
     object: ulimits
-    meaning: Too few files may be open.
+    meaning: The open file limit is too low.
     fix: 'Set ulimits: nofile: 102400 for the service.'
     source: sysown/proxysql src/main.cpp @5cc418bb
   - match: 'Unable to open or parse config file {file}'

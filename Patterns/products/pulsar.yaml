@@ -9,8 +9,13 @@ rules:
       - 'Cannot write to data directory data/standalone/{path}'
     object: '/pulsar/data'
     meaning: The data folder does not belong to the user of the image, 10000; older images ran as root.
-    fix: Give /pulsar/data to the user that the container runs as.
+    fix: Make the container's user the owner of /pulsar/data.
     source: apache/pulsar#15647; apache/pulsar docker/pulsar/Dockerfile
+    examples:
+      match:
+        - |
+          pulsar-1  | java.nio.file.AccessDeniedException: /pulsar/data/metadata
+          pulsar-1 exited with code 1
   - match: 'An illegal reflective access operation has occurred'
     role: noise
-    meaning: A hint of Java for programmers.
+    meaning: A Java warning intended for developers.

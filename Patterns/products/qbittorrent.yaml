@@ -11,18 +11,22 @@ rules:
   - match: 'Unable to bind to IP: {address}, port: {port}. Reason: {cause}'
     class: port-taken
     object: '{port}'
-    meaning: The web page cannot open its port or address.
+    meaning: The web UI cannot bind its port or address.
     fix: Set WEBUI_PORT to a free port and publish the same number; in a shared VPN container no other program may use it.
     source: qbittorrent/qBittorrent src/webui/webui.cpp @0402289ea
   - match: 'WebUI: HTTPS setup failed, fallback to HTTP'
     class: tls
-    meaning: The certificate or key cannot be used, so the page is plain http.
-    fix: Mount a valid pair that the user may read.
+    meaning: The certificate or key cannot be used, so the web UI uses plain HTTP.
+    fix: Mount a valid certificate and key that the container's user can read.
     source: qbittorrent/qBittorrent src/webui/webui.cpp @0402289ea
+    examples:
+      match:
+        - |
+          qbittorrent-1  | WebUI: HTTPS setup failed, fallback to HTTP
   - match: "WebUI: Invalid Host header, port mismatch. Request source IP: '{}'. Server port: '{port}'. Received Host header: '{host}'"
     class: refused-by-policy
     object: '{host}'
-    meaning: The published port differs from the port inside, and the page refuses the request.
+    meaning: The published port differs from the container port, and the web UI refuses the request.
     fix: Publish the same number on both sides and set WEBUI_PORT to it.
     source: qbittorrent/qBittorrent src/webui/webapplication.cpp @0402289ea
   - match: "WebUI: Invalid Host header. Request source IP: '{}'. Received Host header: '{host}'"
@@ -34,26 +38,30 @@ rules:
   - match: "WebUI: Referer header & Target origin mismatch! Source IP: '{}'. Referer header: '{referer}'. Target origin: '{target}'"
     class: refused-by-policy
     object: '{target}'
-    meaning: The proxy hands on another host name than the browser uses.
+    meaning: The proxy forwards a different host name from the one the browser uses.
     fix: Let the proxy pass the Host header and X-Forwarded-Host.
     source: qbittorrent/qBittorrent src/webui/webapplication.cpp @0402289ea
   - match: 'Your IP address has been banned after too many failed authentication attempts.'
     class: refused-by-policy
-    meaning: Too many wrong logins, often by an *arr application with an old password.
+    meaning: Too many failed logins, often by an *arr application with an old password.
     fix: Correct the password there and restart the container.
     source: qbittorrent/qBittorrent src/webui/webapplication.cpp @0402289ea
   - match: 'An access error occurred while trying to write the configuration file.'
     class: path-not-permitted
     object: /config/qBittorrent
     meaning: The settings cannot be saved.
-    fix: Give the config folder to PUID:PGID.
+    fix: Change the owner of the config folder to PUID:PGID.
     source: qbittorrent/qBittorrent src/base/settingsstorage.cpp @0402289ea
+    examples:
+      match:
+        - |
+          qbittorrent-1  | An access error occurred while trying to write the configuration file.
   - match: 'The WebUI is disabled! To enable the WebUI, edit the config file manually.'
     class: setting-invalid
     object: qBittorrent.conf
-    meaning: The web page is switched off in the settings.
+    meaning: The web UI is switched off in the settings.
     fix: Enable it in qBittorrent.conf while the container is stopped.
     source: qbittorrent/qBittorrent src/app/application.cpp @0402289ea
   - match: 'The WebUI administrator password was not set. A temporary password is provided for this session:'
     role: noise
-    meaning: 'Not an error: log in with it and set your own password, or it changes at each start.'
+    meaning: 'Not an error: log in with the temporary password and set your own password, or it changes at each start.'

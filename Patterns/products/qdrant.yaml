@@ -10,9 +10,14 @@ rules:
       - 'Qdrant gRPC listening on'
   - match: 'Permission denied (os error 13)'
     class: path-not-permitted
-    meaning: The storage folder cannot be written; a panic with this reason ends the start.
-    fix: Give the folder that is mounted at /qdrant/storage to the user of the container; the unprivileged tags run as 1000.
+    meaning: The storage folder is not writable. A panic with this error aborts start-up.
+    fix: Make the container's user the owner of the folder mounted at /qdrant/storage; the unprivileged tags run as 1000.
     source: qdrant/qdrant Dockerfile and .github/workflows/docker-image.yml @74f3e85b; the text is that of the system
+    examples:
+      match:
+        - |
+          qdrant-1  | Permission denied (os error 13)
+          qdrant-1 exited with code 1
   - match: 'Resource temporarily unavailable'
     class: data-locked
     meaning: Two containers use the same storage.
@@ -21,18 +26,28 @@ rules:
   - match: "Can't read config."
     class: setting-invalid
     meaning: The configuration or a QDRANT__ variable cannot be read.
-    fix: Correct it; two underscores stand for a level.
+    fix: Correct it; in variable names, two underscores separate nesting levels.
     source: qdrant/qdrant src/consensus.rs @74f3e85b
+    examples:
+      match:
+        - |
+          qdrant-1  | Can't read config.
+          qdrant-1 exited with code 1
   - match: "Can't initialize consensus"
     class: cluster-membership
     object: '--uri'
     meaning: Cluster mode lacks its own address or cannot reach the first node.
-    fix: Give --uri on the first and --bootstrap on the others, or turn cluster mode off.
+    fix: Pass --uri on the first node and --bootstrap on the others, or turn cluster mode off.
     source: qdrant/qdrant src/main.rs @74f3e85b
+    examples:
+      match:
+        - |
+          qdrant-1  | Can't initialize consensus
+          qdrant-1 exited with code 1
   - match: 'Too many open files'
     class: kernel-setting
     object: nofile
-    meaning: Many collections need many files.
+    meaning: A large number of collections needs many open files.
     fix: 'Set ulimits: nofile: 65535.'
     source: bminor/glibc sysdeps/gnu/errlist.h @04e750e7
   - match: 'Must provide an API key or an Authorization bearer token'

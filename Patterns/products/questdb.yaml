@@ -6,9 +6,9 @@ rules:
   - match: 'could not mmap {cause}'
     class: limit-reached
     object: vm.max_map_count
-    meaning: The kernel lets the process map too few files, or the folder is on a disk that cannot map.
+    meaning: The kernel's limit on memory-mapped files is too low, or the folder is on a file system that does not support mmap.
     fix: Run sysctl -w vm.max_map_count=1048576 on the host; on Docker Desktop keep the data in a named volume.
     source: questdb/questdb#4303
   - match: "chown: changing ownership of '/var/lib/questdb/conf/"
     role: noise
-    meaning: Settings mounted read-only; they can be read.
+    meaning: The configuration is mounted read-only, but can still be read.

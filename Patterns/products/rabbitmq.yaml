@@ -17,13 +17,13 @@ rules:
   - match: 'Error when reading {path}: eacces'
     class: path-not-permitted
     object: /var/lib/rabbitmq/.erlang.cookie
-    meaning: The cookie belongs to another user than the one that runs the server.
+    meaning: The Erlang cookie file is not owned by the user that the server runs as.
     fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R rabbitmq:rabbitmq /var/lib/rabbitmq`'
     source: erlang/otp lib/kernel/src/auth.erl @0252b3c7; docker-library/rabbitmq docker-entrypoint.sh @9193c1de
   - match: 'Feature flags: `{flag}`: required feature flag not enabled! It must be enabled before upgrading RabbitMQ.'
     class: data-version
     object: '{flag}'
-    meaning: The data is from an older series where this switch was never turned on, and the new series needs it.
+    meaning: The data is from an older series where this feature flag was never turned on, and the new series needs it.
     fix: Go back to the old image, run rabbitmqctl enable_feature_flag all, stop it, then start the new one. Deleting the volume loses queues and users.
     versions: ">=3.11"
     source: rabbitmq/rabbitmq-server deps/rabbit/src/rabbit_ff_registry_factory.erl @5b09e556; rabbitmq/rabbitmq-website docs/feature-flags/index.md @0acf2a42
@@ -48,7 +48,7 @@ rules:
   - match: 'could not bind to distribution port {port}, it is in use by another node: {node}@{host}'
     class: port-taken
     object: '25672'
-    meaning: The port between nodes is in use.
+    meaning: The inter-node port is in use.
     fix: 'Avoid network_mode: host for two brokers, or change RABBITMQ_DIST_PORT.'
     source: rabbitmq/rabbitmq-server deps/rabbitmq_prelaunch/src/rabbit_prelaunch_errors.erl @5b09e556
   - match: 'Error preparing configuration in phase {phase}:'
@@ -90,8 +90,12 @@ rules:
     class: refused-by-policy
     object: '{vhost}'
     meaning: The user has no permissions there.
-    fix: If {user} is meant to use this virtual host, give it the rights that it needs there with rabbitmqctl set_permissions -p.
+    fix: If {user} is meant to use this virtual host, grant it the permissions that it needs there with rabbitmqctl set_permissions -p.
     source: rabbitmq/rabbitmq-server deps/rabbit/src/rabbit_access_control.erl @5b09e556; rabbitmq/rabbitmq-website docs/access-control.md @0acf2a42
+    examples:
+      match:
+        - |
+          rabbitmq-1  | access to vhost 'shop' refused for user 'app'
   - match: 'Free disk space is insufficient. Free bytes: {}. Limit:'
     class: disk-full
     object: disk_free_limit
@@ -121,8 +125,13 @@ rules:
     class: setting-invalid
     object: /etc/rabbitmq/rabbitmq.conf
     meaning: rabbitmq.conf has a key or value that is not known.
-    fix: Correct the line that the messages before name; keys of the old Erlang form belong in advanced.config.
+    fix: Correct the line named in the preceding messages; keys in the old Erlang format belong in advanced.config.
     source: seen in public reports
+    examples:
+      match:
+        - |
+          rabbitmq-1  | BOOT FAILED: {error,failed_to_prepare_configuration}
+          rabbitmq-1 exited with code 1
   - match: 'client did not start with AMQP protocol header'
     role: noise
     meaning: A scanner, or a client of another protocol.
@@ -222,8 +231,13 @@ rules:
         class: path-not-permitted
         object: /var/lib/rabbitmq/.erlang.cookie
         meaning: The shared secret file can be read by others, usually after a bind mount, a copy or a changed mode.
-        fix: 'Set mode 400 on the file and give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R rabbitmq:rabbitmq /var/lib/rabbitmq`'
+        fix: 'Set mode 400 on the file and make the container''s user its owner: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R rabbitmq:rabbitmq /var/lib/rabbitmq`'
         source: erlang/otp lib/kernel/src/auth.erl @0252b3c7; docker-library/rabbitmq docker-entrypoint.sh @9193c1de
+        examples:
+          match:
+            - |
+              rabbitmq-1  | Cookie file /var/lib/rabbitmq/.erlang.cookie must be accessible by owner only
+              rabbitmq-1 exited with code 1
     source: 'rabbitmq/rabbitmq-server deps/rabbit/src, and recordings of 3.10'
     examples:
       match:
@@ -251,7 +265,7 @@ rules:
         - '2026-01-05 10:00:00.000000+00:00 [info] <0.230.0> Running boot step recovery defined by app rabbit'
 
   - id: rabbitmq/disk-alarm-cleared
-    title: 'The disk alarm of RabbitMQ is over'
+    title: 'RabbitMQ''s disk alarm has cleared'
     severity: info
     match:
       - 'disk resource limit alarm cleared on node'
@@ -305,7 +319,7 @@ rules:
         - '2026-01-05 10:00:00.000000+00:00 [info] <0.230.0> Running boot step recovery defined by app rabbit'
 
   - id: rabbitmq/memory-alarm-cleared
-    title: 'The memory alarm of RabbitMQ is over'
+    title: 'RabbitMQ''s memory alarm has cleared'
     severity: info
     match:
       - 'memory resource limit alarm cleared on node'

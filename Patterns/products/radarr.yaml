@@ -9,27 +9,47 @@ rules:
   - match: 'AppFolder {path} is not writable'
     class: path-not-permitted
     object: '{path}'
-    meaning: The user of PUID may not write to the config folder.
-    fix: Give the host folder to PUID:PGID.
+    meaning: The user set by PUID cannot write to the config folder.
+    fix: Change the owner of the host folder to PUID:PGID.
     source: Radarr/Radarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @1b9662d58
+    examples:
+      match:
+        - |
+          radarr-1  | AppFolder /config is not writable
+          radarr-1 exited with code 1
   - match: 'This can happen if another instance of Radarr is already running another application is using the same port (default: 7878) or the user has insufficient permissions'
     class: port-taken
     object: '7878'
     meaning: Port 7878 is already in use.
-    fix: Give each application of a shared network its own port.
+    fix: Use a different port for each application that shares the network.
     source: Radarr/Radarr src/NzbDrone.Console/ConsoleApp.cs @1b9662d58
+    examples:
+      match:
+        - |
+          radarr-1  | This can happen if another instance of Radarr is already running another application is using the same port (default: 7878) or the user has insufficient permissions
+          radarr-1 exited with code 1
   - match: '{file} is corrupt. Please delete the config file and Radarr will recreate it.'
     class: data-damaged
     object: config.xml
     meaning: The settings file was truncated.
-    fix: Put back config.xml from the Backups folder; deleting it loses the API key and the login.
+    fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost. Deleting the file loses the API key and the login.
     source: Radarr/Radarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @1b9662d58
+    examples:
+      match:
+        - |
+          radarr-1  | /config/config.xml is corrupt. Please delete the config file and Radarr will recreate it.
+          radarr-1 exited with code 1
   - match: 'Error creating main database{cause}'
     class: data-damaged
     object: radarr.db
-    meaning: The database is locked, damaged or newer; the inner exception tells which.
-    fix: Keep /config off network shares; restore a backup if it is malformed.
+    meaning: The database is locked, damaged or from a newer version; the inner exception says which.
+    fix: Keep /config off network shares. If the database is malformed, copy it and then restore a backup; changes since the backup are lost.
     source: Radarr/Radarr src/NzbDrone.Core/Datastore/DbFactory.cs @1b9662d58
+    examples:
+      match:
+        - |
+          radarr-1  | Error creating main database: database disk image is malformed
+          radarr-1 exited with code 1
   - match: "Access to the path '{path}' is denied"
     class: path-not-permitted
     object: '{path}'

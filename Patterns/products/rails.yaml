@@ -29,8 +29,13 @@ rules:
     class: wrong-credentials
     object: '{user}'
     meaning: The login is refused.
-    fix: Make user and password equal to those of the database container.
+    fix: Use the same user name and password as the database container.
     source: rails/rails activerecord/lib/active_record/errors.rb @2a2db1e8d6d
+    examples:
+      match:
+        - |
+          rails-1  | There is an issue connecting to your database with your username/password, username: app.
+          rails-1 exited with code 1
   - match: 'Migrations are pending. To resolve this issue, run:'
     class: database-not-prepared
     object: db:migrate

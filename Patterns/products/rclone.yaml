@@ -8,8 +8,13 @@ rules:
     class: file-missing
     object: '/config/rclone/rclone.conf'
     meaning: The remote is not in the configuration that the container sees.
-    fix: Mount the folder of rclone.conf at /config/rclone, and write the name of the remote as in the file.
+    fix: Mount the folder that contains rclone.conf at /config/rclone, and spell the remote's name as it appears in that file.
     source: rclone/rclone fs/fs.go @64ab1ac3
+    examples:
+      match:
+        - |
+          rclone-1  | Failed to create file system for "backup:": didn't find section in config file
+          rclone-1 exited with code 1
   - match: 'Failed to create file system for "{remote}": {cause}'
     class: setting-invalid
     object: '{remote}'
@@ -20,8 +25,13 @@ rules:
     class: setting-invalid
     object: '{file}'
     meaning: 'The configuration cannot be read: wrong password or permissions.'
-    fix: Give read permission, and RCLONE_CONFIG_PASS if it is encrypted.
+    fix: Make the file readable, and set RCLONE_CONFIG_PASS if it is encrypted.
     source: rclone/rclone fs/config/config.go @64ab1ac3
+    examples:
+      match:
+        - |
+          rclone-1  | Failed to load config file "/config/rclone/rclone.conf": could not parse line: type s3
+          rclone-1 exited with code 1
   - match: 'fusermount{}: mount failed:'
     class: kernel-setting
     object: '/dev/fuse'
@@ -35,4 +45,4 @@ rules:
           rclone-1 exited with code 1
   - match: 'not found - using defaults'
     role: noise
-    meaning: Fine when the remotes are given by the environment.
+    meaning: This is harmless if the remotes are defined in environment variables.

@@ -6,7 +6,7 @@ rules:
   - match: 'AppFolder {path} is not writable'
     class: path-not-permitted
     object: '{path}'
-    meaning: The user of PUID may not write the configuration folder.
+    meaning: The user set by PUID cannot write to the configuration folder.
     fix: Set PUID and PGID to the owner of the folder on the host.
     source: Readarr/Readarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @4fb62c07
   - match: 'Readarr does not have access to config file: {file}. Please fix permissions'
@@ -19,14 +19,24 @@ rules:
     class: data-damaged
     object: '{file}'
     meaning: The database is damaged, usually on a network disk.
-    fix: Keep a copy of the database, and restore one from /config/Backups. Keep /config on a local disk.
+    fix: Keep a copy of the database, and restore one from /config/Backups; changes since the backup are lost. Keep /config on a local disk.
     source: Readarr/Readarr src/NzbDrone.Core/Datastore/DbFactory.cs @4fb62c07
+    examples:
+      match:
+        - |
+          readarr-1  | Database file: /config/readarr.db is corrupt, restore from backup if available.
+          readarr-1 exited with code 1
   - match: 'Please delete the config file and Readarr will recreate it.'
     class: data-damaged
     object: config.xml
     meaning: The settings file was truncated, often by a full disk.
-    fix: Put back config.xml from the Backups folder; without it the API key and the login are recreated.
+    fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost. Deleting the file loses the API key and the login.
     source: Readarr/Readarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @4fb62c07
+    examples:
+      match:
+        - |
+          readarr-1  | /config/config.xml is corrupt. Please delete the config file and Readarr will recreate it.
+          readarr-1 exited with code 1
   - match: 'Failure to connect to Postgres DB, {count} retries remaining'
     class: connection-refused
     object: READARR__POSTGRES__HOST

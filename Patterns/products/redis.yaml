@@ -43,12 +43,17 @@ rules:
   - match: "Fatal error, can't open config file '{path}': No such file or directory"
     class: file-missing
     object: '{path}'
-    meaning: 'The config file named in command: is not in the container, or a folder was made in its place by a bind mount.'
-    fix: Create the file on the host before the first up, and mount the file or its folder.
+    meaning: 'The config file named in command: is not in the container, or a bind mount created a folder in its place.'
+    fix: Create the file on the host before the first start, and mount the file or its folder.
     source: redis/redis src/config.c @4f8cdc2a
+    examples:
+      match:
+        - |
+          redis-1  | Fatal error, can't open config file '/etc/redis/redis.conf': No such file or directory
+          redis-1 exited with code 1
   - match: '*** FATAL CONFIG FILE ERROR (Redis {version}) ***'
     class: setting-invalid
-    meaning: 'A line of the config or an option of command: is refused; the next lines quote it and give the reason.'
+    meaning: 'A line in the config file or an option in command: is invalid; the next lines quote it and give the reason.'
     fix: Correct the option that the log quotes; the line after it says what is wrong.
     source: redis/redis src/config.c @4f8cdc2a
   - match: 'Fatal error loading the DB, check server logs. Exiting.'
@@ -67,7 +72,7 @@ rules:
   - match: "Can't open or create append-only dir {path}: Permission denied"
     class: path-not-permitted
     object: '{path}'
-    meaning: The redis user may not write in the data folder.
+    meaning: The redis user cannot write to the data folder.
     fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R redis:redis /data`'
     versions: ">=7.0"
     source: redis/redis src/aof.c @4f8cdc2a; redis/docker-library-redis docker-entrypoint.sh @e5650da9
@@ -108,8 +113,13 @@ rules:
     class: module-missing
     object: '{path}'
     meaning: A loadmodule line names a library that is missing or is not compatible.
-    fix: Use redis/redis-stack-server or Redis 8, which bring the modules, and correct the path.
+    fix: Use redis/redis-stack-server or Redis 8, which include the modules, and correct the path.
     source: redis/redis src/module.c @4f8cdc2a
+    examples:
+      match:
+        - |
+          redis-1  | Module /modules/search.so failed to load: cannot open shared object file: No such file or directory
+          redis-1 exited with code 1
   - match: '<jemalloc>: Unsupported system page size'
     class: wrong-platform
     object: page size
@@ -119,13 +129,13 @@ rules:
   - match: 'environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes'
     class: setting-missing
     object: ALLOW_EMPTY_PASSWORD
-    meaning: The Bitnami image wants a password before it starts.
+    meaning: The Bitnami image requires a password before it starts.
     fix: Set REDIS_PASSWORD.
     source: bitnami/containers
   - match: 'Short read or OOM loading DB. Unrecoverable error, aborting now'
     class: data-damaged
     object: dump.rdb
-    meaning: The saved data file ends too early, usually after a full disk or a cut-off copy.
+    meaning: The saved data file is truncated, usually because of a full disk or an incomplete copy.
     fix: Restore a backup of dump.rdb. Moving the file away lets the server start, but without its data.
     source: redis/redis src/rdb.c
   - match: 'Unexpected end of file reading the append only file'
@@ -137,32 +147,45 @@ rules:
   - match: "Can't open the log file"
     class: path-not-permitted
     object: logfile
-    meaning: The file of the option logfile cannot be written.
-    fix: Remove the option logfile, so that the log goes to docker logs, or give the folder to the user of the server.
+    meaning: The file set by the logfile option is not writable.
+    fix: Remove the logfile option so that the log goes to docker logs, or make the server's user the owner of the folder.
     source: redis/redis src/config.c
+    examples:
+      match:
+        - |
+          redis-1  | Can't open the log file: Permission denied
+          redis-1 exited with code 1
   - match: "READONLY You can't write against a read only replica"
     class: setting-invalid
     any-program: true
     object: replicaof
-    meaning: A client writes to a replica, not to the main server.
-    fix: Let the client connect to the main server; `docker compose -f {compose-file} exec {service} redis-cli info replication` names it.
+    meaning: A client is writing to a replica instead of the primary.
+    fix: Connect the client to the primary; `docker compose -f {compose-file} exec {service} redis-cli info replication` names it.
     source: redis/redis src/server.c
+    examples:
+      match:
+        - |
+          redis-1  | READONLY You can't write against a read only replica
   - match: 'CLUSTERDOWN The cluster is down'
     class: cluster-membership
     any-program: true
     object: cluster
-    meaning: Some of the slots of the cluster are served by nobody.
+    meaning: Some of the cluster's hash slots are not served by any node.
     fix: Start the missing members; `docker compose -f {compose-file} exec {service} redis-cli cluster nodes` lists them.
     source: redis/redis src/cluster.c
   - match: 'Error condition on socket for SYNC'
     class: connection-refused
     object: replicaof
-    meaning: The replica cannot reach the main server.
-    fix: Check that the main server runs, and the host and port in replicaof.
+    meaning: The replica cannot reach the primary.
+    fix: Check that the primary is running and that the host and port in replicaof are correct.
     source: redis/redis src/replication.c
+    examples:
+      match:
+        - |
+          redis-1  | Error condition on socket for SYNC: Connection refused
   - match: 'Memory overcommit must be enabled!'
     role: noise
-    meaning: A hint on a host setting; the server works, only snapshots may fail when memory is short.
+    meaning: This is advice about a host setting. The server works, but snapshots may fail when memory is low.
   - match: 'no config file specified, using the default config.'
     role: noise
     meaning: Normal in containers.
@@ -171,16 +194,16 @@ rules:
     meaning: A performance hint.
   - match: 'Possible SECURITY ATTACK detected.'
     role: noise
-    meaning: Something spoke HTTP to the port, often a health check or a browser; serious only when the port is open to the internet.
+    meaning: The port received an HTTP request, often from a health check or a browser. This is serious only if the port is open to the internet.
   - match: 'User requested shutdown...'
     role: noise
     meaning: Somebody stopped the container.
   - match: 'Increased maximum number of open files to'
     role: noise
-    meaning: Normal at the start.
+    meaning: Normal at startup.
   - match: 'Error accepting a client connection:'
     role: noise
-    meaning: One client spoke without TLS, or TLS to a plain port; the server is healthy.
+    meaning: A client connected without TLS, or used TLS on a non-TLS port; the server is healthy.
 
   - id: redis/aof-corrupt
     title: 'The append-only file of Redis is damaged or missing'
@@ -347,7 +370,7 @@ rules:
         class: data-version
         any-program: true
         object: '{version}'
-        meaning: dump.rdb was written by a newer server (or by Valkey or KeyDB of another line).
+        meaning: dump.rdb was written by a newer server (or by a different release line of Valkey or KeyDB).
         fix: Use an image at least as new as the one that wrote the file. Do not delete dump.rdb.
         source: redis/redis src/rdb.c @4f8cdc2a
     source: 'redis/redis src, and recordings of 7.0'
@@ -391,7 +414,7 @@ rules:
       - match: 'LOADING Redis is loading the dataset in memory'
         class: not-ready-yet
         any-program: true
-        meaning: The server is up but still reads its data; clients are told to wait.
+        meaning: The server is up but is still loading its data; clients are told to wait.
         fix: 'Let clients retry or use depends_on with condition: service_healthy and redis-cli ping as the check.'
         source: redis/redis src/server.c @4f8cdc2a
     source: 'redis/redis src, and recordings of 7.0'
@@ -660,7 +683,7 @@ rules:
       - match: 'Wrong signature trying to load DB from file'
         class: data-damaged
         object: dump.rdb
-        meaning: 'The saved data file is no Redis file: it is damaged or was replaced by something else.'
+        meaning: 'The saved data file is not a Redis file: it is damaged or was replaced by something else.'
         fix: Keep a copy of dump.rdb, and put a backup in its place. If the port was open to the internet without a password, treat the machine as attacked.
         source: redis/redis src/rdb.c
       - 'Fatal error loading the DB'

@@ -18,4 +18,4 @@ rules:
     meaning: It uses SQLite.
   - match: 'no *SECRET_KEY_BASE set'
     role: noise
-    meaning: A secret is made by itself; logins end when the container is replaced.
+    meaning: A secret is generated automatically; users are logged out when the container is replaced.

@@ -5,13 +5,13 @@ data:
 rules:
   - match: 'configuration error: {cause}'
     class: setting-invalid
-    meaning: The configuration is missing or has an error; 3.0 looks in another path than 2.8.
+    meaning: The configuration is missing or has an error; 3.0 uses a different path from 2.8.
     fix: Mount it at /etc/distribution/config.yml for 3, /etc/docker/registry/config.yml for 2.
     source: distribution/distribution registry/registry.go @0d6b721d
   - match: 'must provide exactly one storage type. Provided:'
     class: setting-invalid
     object: storage
-    meaning: Two kinds of storage are set, often one by variable and one by file.
+    meaning: Two storage types are configured, often one in a variable and one in the file.
     fix: Keep one; REGISTRY_STORAGE replaces the section.
     source: distribution/distribution configuration/configuration.go @0d6b721d
   - match: 'filesystem: mkdir {path}: permission denied'
@@ -23,13 +23,13 @@ rules:
   - match: 'The operation is unsupported.'
     class: refused-by-policy
     object: REGISTRY_STORAGE_DELETE_ENABLED
-    meaning: Deleting is off.
+    meaning: Deletion is disabled.
     fix: If a client tried to delete and should be able to, set REGISTRY_STORAGE_DELETE_ENABLED=true.
     source: distribution/distribution registry/api/errcode/register.go @0d6b721d
   - match: 'http: server gave HTTP response to HTTPS client'
     class: protocol-mismatch
     object: https
-    meaning: The Docker engine wants TLS from any registry but localhost.
+    meaning: The Docker engine requires TLS for every registry except localhost.
     fix: 'Give the registry a certificate with REGISTRY_HTTP_TLS_CERTIFICATE and REGISTRY_HTTP_TLS_KEY.'
     source: tailscale/go src/net/http/client.go @32975027
     examples:
@@ -39,7 +39,7 @@ rules:
           registry-1 exited with code 1
   - match: 'tls: failed to find any PEM data in certificate input'
     class: tls
-    meaning: The certificate file is empty or of another kind.
+    meaning: The certificate file is empty or in the wrong format.
     fix: Mount a PEM file with the whole chain.
     source: tailscale/go src/crypto/tls/tls.go @32975027
   - match: 'listen tcp {address}: bind: address already in use'
@@ -50,7 +50,7 @@ rules:
     source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
   - match: 'No HTTP secret provided - generated random secret.'
     role: noise
-    meaning: Only matters with more than one registry behind a balancer.
+    meaning: Only matters with more than one registry behind a load balancer.
   - match: 'redis not configured'
     role: noise
     meaning: Normal.

@@ -9,20 +9,30 @@ rules:
     class: file-missing
     object: '/data/.htpasswd'
     meaning: The file with users and passwords cannot be read.
-    fix: Put it at {file} with create_user.
+    fix: Create it at {file} with create_user.
     source: restic/rest-server mux.go @2f31e10c
+    examples:
+      match:
+        - |
+          rest-server-1  | cannot load /data/.htpasswd (use --no-auth to disable)
+          rest-server-1 exited with code 1
   - match: 'touch: /data/.htpasswd: Permission denied'
     class: path-not-permitted
     object: '/data'
     meaning: The mounted folder cannot be written by the user that the container runs as.
-    fix: 'Give the folder to the user in user:, or remove that line.'
+    fix: 'Change the folder''s owner to the user in the service''s user: setting.'
     source: restic/rest-server docker/entrypoint.sh @2f31e10c
+    examples:
+      match:
+        - |
+          rest-server-1  | touch: /data/.htpasswd: Permission denied
+          rest-server-1 exited with code 1
   - class: limit-reached
     match:
       - 'repository has reached maximum size ({size} bytes)'
       - 'would exceed maximum size of repository'
     object: '--max-size'
-    meaning: The store has used up the size given with --max-size.
+    meaning: The repository has reached the size limit set by --max-size.
     fix: Raise --max-size in OPTIONS.
     raises: --max-size
     source: restic/rest-server quota/quota.go @2f31e10c
@@ -34,4 +44,4 @@ rules:
     source: restic/rest-server cmd/rest-server/main.go @2f31e10c
   - match: "**WARNING** No user exists, please 'docker exec"
     role: noise
-    meaning: It serves, but nobody can log in before create_user was run.
+    meaning: The server runs, but nobody can log in until you run create_user.

@@ -26,7 +26,7 @@ rules:
     source: rethinkdb/rethinkdb src/serializer @8de19b35
   - match: 'The private key and certificate do not match.'
     class: setting-invalid
-    meaning: The two files for TLS do not belong together.
+    meaning: The TLS certificate and private key do not match.
     fix: Mount the right pair.
     source: rethinkdb/rethinkdb src/clustering/administration/main/command_line.cc @8de19b35
   - match: 'Ignoring --initial-password option because the admin'

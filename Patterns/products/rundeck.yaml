@@ -9,5 +9,10 @@ rules:
     class: data-locked
     object: server/data
     meaning: Another Rundeck has the H2 database open.
-    fix: Run only one container on the volume of server/data, or use PostgreSQL or MySQL.
+    fix: Run only one container on the server/data volume, or use PostgreSQL or MySQL.
     source: rundeck/rundeck#5972
+    examples:
+      match:
+        - |
+          rundeck-1  | Database may be already in use: "/home/rundeck/server/data/grailsdb.mv.db"
+          rundeck-1 exited with code 1

@@ -14,21 +14,26 @@ rules:
   - match: 'NOFILE rlimit too low (recommended setting {recommended}, minimum setting {minimum}; refusing to start.'
     class: limit-reached
     object: ulimits
-    meaning: Too few files may be open.
+    meaning: The open file limit is too low.
     fix: 'Set ulimits: nofile: 200000 for the service.'
     source: scylladb/scylladb main.cc @f4a4091c
   - match: 'If rpc_address is set to a wildcard address {address}, then you must set broadcast_rpc_address'
     class: setting-invalid
     object: '--broadcast-rpc-address'
-    meaning: Clients must be told an address of this node.
+    meaning: This node needs an address to advertise to clients.
     fix: Add --broadcast-rpc-address with the address of the node.
     source: scylladb/scylladb main.cc @f4a4091c
   - match: "Bad configuration: invalid value in 'seeds': '{seed}': {cause}"
     class: setting-invalid
     object: '--seeds'
-    meaning: The first node cannot be found under this name.
-    fix: Give the service name of a node that runs.
+    meaning: The seed node cannot be found by this name.
+    fix: Use the service name of a running node.
     source: scylladb/scylladb init.cc @f4a4091c
+    examples:
+      match:
+        - |
+          scylladb-1  | Bad configuration: invalid value in 'seeds': 'scylla-2': Not found
+          scylladb-1 exited with code 1
   - match: 'Could not read configuration file {file}: {cause}'
     class: file-missing
     object: '{file}'

@@ -9,7 +9,7 @@ rules:
   - match: 'server.secret_key is not changed'
     class: setting-missing
     object: SEARXNG_SECRET
-    meaning: The secret of the server still has its default.
+    meaning: The server's secret key still has its default value.
     fix: 'Set SEARXNG_SECRET to a random string: `openssl rand -hex 32`'
     source: searxng/searxng searx/webapp.py @9fea4120
   - match: 'ValueError: Invalid settings.yml'

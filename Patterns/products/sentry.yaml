@@ -6,7 +6,7 @@ rules:
   - match: 'FAIL: Required minimum RAM available to Docker is {needed} MB, found {found} MB'
     class: out-of-memory
     object: '{found}'
-    meaning: The machine has too little memory for the whole set.
+    meaning: The machine has too little memory for the full stack.
     fix: Give more memory, or set COMPOSE_PROFILES to errors-only.
     source: getsentry/self-hosted install/check-minimum-requirements.sh @89a143f8
   - match: 'FAIL: Required minimum CPU cores available to Docker is {needed}, found {found}'
@@ -36,8 +36,13 @@ rules:
     class: engine
     object: '{found}'
     meaning: Compose is too old.
-    fix: Install the new plugin.
+    fix: Install a newer Compose plugin.
     source: getsentry/self-hosted install/check-minimum-requirements.sh @89a143f8
+    examples:
+      match:
+        - |
+          sentry-1  | FAIL: Expected minimum docker compose version to be 2.32.2 but found 2.20.0
+          sentry-1 exited with code 1
   - match: 'Seems like you are not using the latest commit from the self-hosted repository.'
     class: data-version
     object: master
@@ -53,8 +58,13 @@ rules:
     class: setting-missing
     object: system.secret-key
     meaning: The secret is missing.
-    fix: Run install.sh, which makes it, or set it in config.yml.
+    fix: Run install.sh, which generates it, or set it in config.yml.
     source: getsentry/sentry src/sentry/runner/initializer.py @002f48ad5d24
+    examples:
+      match:
+        - |
+          sentry-1  | `system.secret-key` MUST be set. Use 'sentry config generate-secret-key' to get one.
+          sentry-1 exited with code 1
   - match: 'PyMemcacheCache is no longer safe to use.'
     class: setting-invalid
     object: sentry.conf.py

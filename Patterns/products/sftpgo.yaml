@@ -15,12 +15,16 @@ rules:
   - match: 'database schema version {version} is newer than the supported one: {supported}'
     class: data-version
     meaning: The database was written by a newer version.
-    fix: Use the newer image, or run sftpgo revertprovider with it first; copy the database before.
+    fix: Use the newer image, or first run sftpgo revertprovider with that image. Back up the database beforehand.
     source: drakkan/sftpgo internal/dataprovider/pgsql.go @42f7a4d4
+    examples:
+      match:
+        - |
+          sftpgo-1  | database schema version 32 is newer than the supported one: 29
   - match: 'database query error, did you forgot to run the "initprovider" command?'
     class: database-not-prepared
     object: initprovider
-    meaning: The tables are missing and are not made at the start.
+    meaning: The tables are missing and are not created at startup.
     fix: Run sftpgo initprovider once, or set SFTPGO_DATA_PROVIDER__UPDATE_MODE=0.
     source: drakkan/sftpgo internal/dataprovider/sqlcommon.go @42f7a4d4
   - match: 'error initializing data provider: {cause}'
@@ -46,6 +50,6 @@ rules:
     source: drakkan/sftpgo internal/service/service.go @42f7a4d4
   - match: 'unable to load initial data: {cause}'
     class: file-missing
-    meaning: The file given for loading at the start is missing or not valid.
+    meaning: The initial data file is missing or invalid.
     fix: Correct SFTPGO_LOADDATA_FROM, or remove it after the first start.
     source: drakkan/sftpgo internal/service/service.go @42f7a4d4

@@ -9,12 +9,17 @@ rules:
     class: setting-missing
     object: APP_KEY
     meaning: There is no key, so it prints an example and stops.
-    fix: 'Set APP_KEY to the key that it prints, with base64: in front, and keep it; for an existing database use the old key.'
+    fix: 'For an existing database, set APP_KEY to the old key. For a new one, do not use the key in the log; set APP_KEY to base64: followed by the result of `openssl rand -base64 32`, and keep it.'
     source: snipe/snipe-it docker/startup.sh @5aa5c480
+    examples:
+      match:
+        - |
+          snipe-it-1  | Please re-run this container with an environment variable $APP_KEY
+          snipe-it-1 exited with code 1
   - match: 'error: both {variable} and {file} are set (but are exclusive)'
     class: setting-invalid
     object: '{variable}'
-    meaning: A value is given twice, plainly and as a file.
+    meaning: A value is set both directly and as a file.
     fix: Keep one of the two.
     source: snipe/snipe-it docker/startup.sh @5aa5c480
   - match: 'Your APP_URL in your .env is misconfigured - it is:'
@@ -28,7 +33,7 @@ rules:
       - 'The MAC is invalid.'
       - 'MAC is invalid.'
     object: APP_KEY
-    meaning: Stored values were written with another APP_KEY.
+    meaning: Stored values were encrypted with a different APP_KEY.
     fix: Set APP_KEY back to the earlier key.
     source: grokability/snipe-it#1992
   - class: setting-invalid

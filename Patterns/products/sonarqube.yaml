@@ -10,7 +10,7 @@ rules:
   - match: 'max virtual memory areas vm.max_map_count [{value}] is too low, increase to at least [{needed}]'
     class: kernel-setting
     object: vm.max_map_count
-    meaning: The kernel of the machine allows a process too few memory maps.
+    meaning: The host kernel's limit on memory maps per process is too low.
     fix: 'Run on the machine: `sudo sysctl -w vm.max_map_count=262144`, and write vm.max_map_count=262144 into /etc/sysctl.conf so that it stays after a restart.'
     source: elastic/elasticsearch server/src/main/java/org/elasticsearch/bootstrap/BootstrapChecks.java @04ea871751ee
   - match: 'max file descriptors [{value}] for elasticsearch process is too low, increase to at least [{needed}]'
@@ -22,7 +22,7 @@ rules:
   - match: 'max number of threads [{value}] for user [{user}] is too low, increase to at least [{needed}]'
     class: kernel-setting
     object: ulimits.nproc
-    meaning: The container may start too few threads.
+    meaning: The container's thread limit is too low.
     fix: 'Set ulimits: nproc: 8192 for the service.'
     source: elastic/elasticsearch server/src/main/java/org/elasticsearch/bootstrap/BootstrapChecks.java @04ea871751ee
   - match: 'system call filters failed to install;'
@@ -39,8 +39,13 @@ rules:
   - match: 'Current version is too old. Please upgrade to'
     class: data-version
     meaning: The database is older than the last long-term version.
-    fix: Start that long-term version first, then the new one.
+    fix: Back up the database. Start that long-term version first, then the new one.
     source: seen in public reports
+    examples:
+      match:
+        - |
+          sonarqube-1  | Current version is too old. Please upgrade to Long Term Active version firstly.
+          sonarqube-1 exited with code 1
   - match: 'Waiting for Elasticsearch to be up and running'
     role: noise
     meaning: Normal.

@@ -9,15 +9,25 @@ rules:
   - match: 'AppFolder {path} is not writable'
     class: path-not-permitted
     object: '{path}'
-    meaning: The user of PUID may not write to the config folder.
-    fix: Give the host folder to PUID:PGID.
+    meaning: The user set by PUID cannot write to the config folder.
+    fix: Change the owner of the host folder to PUID:PGID.
     source: Sonarr/Sonarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @49df353fa
+    examples:
+      match:
+        - |
+          sonarr-1  | AppFolder /config is not writable
+          sonarr-1 exited with code 1
   - match: 'Cannot create AppFolder, Access to the path {path} is denied'
     class: path-not-permitted
     object: '{path}'
-    meaning: The config folder cannot be made or opened.
-    fix: Give the mounted folder to PUID:PGID.
+    meaning: The config folder cannot be created or opened.
+    fix: Change the owner of the mounted folder to PUID:PGID.
     source: Sonarr/Sonarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @49df353fa
+    examples:
+      match:
+        - |
+          sonarr-1  | Cannot create AppFolder, Access to the path /config is denied
+          sonarr-1 exited with code 1
   - match: 'This can happen if another instance of Sonarr is already running another application is using the same port (default: 8989) or the user has insufficient permissions'
     class: port-taken
     object: '8989'
@@ -28,20 +38,35 @@ rules:
     class: data-damaged
     object: config.xml
     meaning: The settings file was truncated, usually by a full disk or a hard stop.
-    fix: Put back config.xml from the Backups folder; deleting it loses the API key and the login, not the series.
+    fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost. Deleting the file loses the API key and the login, not the series.
     source: Sonarr/Sonarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @49df353fa
+    examples:
+      match:
+        - |
+          sonarr-1  | /config/config.xml is corrupt. Please delete the config file and Sonarr will recreate it.
+          sonarr-1 exited with code 1
   - match: '{file} is empty. Please delete the config file and Sonarr will recreate it.'
     class: data-damaged
     object: config.xml
     meaning: The settings file has no content.
-    fix: Free the disk, then delete the empty file or put back the one of the backup.
+    fix: Free up disk space, then restore the empty file from a backup; changes since the backup are lost. Deleting the file instead resets the API key and the login.
     source: Sonarr/Sonarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @49df353fa
+    examples:
+      match:
+        - |
+          sonarr-1  | /config/config.xml is empty. Please delete the config file and Sonarr will recreate it.
+          sonarr-1 exited with code 1
   - match: 'Error creating main database{cause}'
     class: data-damaged
     object: sonarr.db
-    meaning: The database cannot be opened or migrated; the inner exception says whether it is locked, damaged or newer.
-    fix: Stop every other user of the file, keep it off network shares, and restore a backup if it is malformed.
+    meaning: The database cannot be opened or migrated; the inner exception says whether it is locked, damaged or from a newer version.
+    fix: Stop every other process that uses the file, and keep it off network shares. If it is malformed, copy it and then restore a backup; changes since the backup are lost.
     source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/DbFactory.cs @49df353fa
+    examples:
+      match:
+        - |
+          sonarr-1  | Error creating main database: database disk image is malformed
+          sonarr-1 exited with code 1
   - match: 'Error creating log database'
     class: data-damaged
     object: logs.db
@@ -58,8 +83,13 @@ rules:
     class: path-not-permitted
     object: '{file}'
     meaning: The config folder is read-only for the user.
-    fix: Give the folder to PUID:PGID.
+    fix: Change the owner of the folder to PUID:PGID.
     source: Sonarr/Sonarr src/NzbDrone.Common/Processes/PidFileProvider.cs @49df353fa
+    examples:
+      match:
+        - |
+          sonarr-1  | Unable to write PID file /config/sonarr.pid
+          sonarr-1 exited with code 1
   - match: "Access to the path '{path}' is denied"
     class: path-not-permitted
     object: '{path}'

@@ -9,7 +9,7 @@ rules:
     class: setting-missing
     any-program: true
     object: SPRING_DATASOURCE_URL
-    meaning: No database address reaches the application.
+    meaning: The application did not receive a database URL.
     fix: Set SPRING_DATASOURCE_URL, or check SPRING_PROFILES_ACTIVE.
     source: spring-projects/spring-boot module/spring-boot-jdbc/src/main/java/org/springframework/boot/jdbc/autoconfigure/DataSourceBeanCreationFailureAnalyzer.java @c329ffa25dc
   - match: 'Web server failed to start. Port {port} was already in use.'
@@ -29,17 +29,22 @@ rules:
     class: file-missing
     object: '{reference}'
     meaning: An imported configuration file or folder is missing.
-    fix: 'Mount it, or write optional: before it.'
+    fix: 'Mount it, or add the optional: prefix to its location.'
     source: spring-projects/spring-boot core/spring-boot/src/main/java/org/springframework/boot/context/config/ConfigDataNotFoundFailureAnalyzer.java @c329ffa25dc
+    examples:
+      match:
+        - |
+          spring-boot-1  | Config data resource 'file [/config/application.yml]' via location 'file:/config/application.yml' does not exist
+          spring-boot-1 exited with code 1
   - match: 'Binding to target {target} failed:'
     class: setting-invalid
-    meaning: A property has a value of the wrong kind; the next lines name it.
+    meaning: A property has a value of the wrong type; the next lines name it.
     fix: Correct the property that the next lines name.
     source: spring-projects/spring-boot core/spring-boot/src/main/java/org/springframework/boot/diagnostics/analyzer/UnboundConfigurationPropertyFailureAnalyzer.java @c329ffa25dc
   - match: '{component} required {bean} that could not be found.'
     class: program-bug
     object: '{bean}'
-    meaning: A part of the application is not there, often because a profile or property switches it off.
+    meaning: A required bean is missing, often because a profile or property disables it.
     fix: 'Check that the missing bean is in a scanned package, and that the profile or property that enables it is set in the container.'
     source: spring-projects/spring-boot core/spring-boot-autoconfigure/src/main/java/org/springframework/boot/autoconfigure/diagnostics/analyzer/NoSuchBeanDefinitionFailureAnalyzer.java @c329ffa25dc
     examples:
@@ -47,19 +52,24 @@ rules:
         - 'Parameter 0 of constructor in shop.Orders required a bean of type ''shop.Mailer'' that could not be found.'
   - match: 'The dependencies of some of the beans in the application context form a cycle:'
     class: program-bug
-    meaning: Two parts need each other.
+    meaning: Two beans depend on each other.
     fix: Correct the code; spring.main.allow-circular-references=true as a stopgap.
     source: spring-projects/spring-boot core/spring-boot/src/main/java/org/springframework/boot/diagnostics/analyzer/BeanCurrentlyInCreationFailureAnalyzer.java @c329ffa25dc
   - match: 'org.postgresql.util.PSQLException: Connection to {host}:{port} refused.'
     class: connection-refused
     object: '{host}:{port}'
-    meaning: The database does not listen there.
-    fix: Use the service name and wait for it.
+    meaning: The database is not listening at that address.
+    fix: Use the database's service name, and wait until the database is ready.
     source: pgjdbc/pgjdbc pgjdbc/src/main/java/org/postgresql/core/v3/ConnectionFactoryImpl.java @3a699d57d
+    examples:
+      match:
+        - |
+          spring-boot-1  | org.postgresql.util.PSQLException: Connection to localhost:5432 refused.
+          spring-boot-1 exited with code 1
   - match: 'Unable to access jarfile {path}'
     class: file-missing
     object: '{path}'
-    meaning: The program file is not in the image at that path.
+    meaning: The JAR file is not in the image at that path.
     fix: Correct the COPY line and the command in the Dockerfile.
     source: openjdk/jdk
   - match: 'has been compiled by a more recent version of the Java Runtime'
@@ -78,7 +88,7 @@ rules:
   - match: 'Sharing is only supported for boot loader classes'
     role: noise
     any-program: true
-    meaning: Normal with an agent.
+    meaning: Normal with a Java agent.
   - match: 'SLF4J: Failed to load class'
     role: noise
-    meaning: Nothing more than missing log lines.
+    meaning: The only effect is that log lines are missing.

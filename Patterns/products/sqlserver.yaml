@@ -9,7 +9,7 @@ rules:
   - match: 'Unable to set system administrator password: Password validation failed.'
     class: setting-invalid
     object: MSSQL_SA_PASSWORD
-    meaning: 'The password breaks the rules: 8 characters and three of upper case, lower case, digits and signs.'
+    meaning: 'The password does not meet the policy. It needs at least 8 characters and three of these: uppercase letters, lowercase letters, digits and symbols.'
     fix: 'Set MSSQL_SA_PASSWORD to at least 8 characters, with three of these: uppercase letters, lowercase letters, digits and symbols. In a compose file, write $ as $$.'
     source: microsoft/mssql-docker#776
     examples:
@@ -33,7 +33,7 @@ rules:
   - match: 'sqlservr: This program requires a machine with at least 2000 megabytes of memory.'
     class: out-of-memory
     object: 2000 megabytes
-    meaning: The host, the virtual machine or the container's limit is too small.
+    meaning: The host or virtual machine has too little memory, or the container's memory limit is too low.
     fix: 'Give the container, and Docker''s virtual machine if there is one, at least 2 GB of memory.'
     source: microsoft/mssql-docker#452
     examples:
@@ -42,7 +42,7 @@ rules:
   - match: 'Setup FAILED copying system data file ''C:\templatedata\master.mdf'' to ''{path}'':  5(Access is denied.)'
     class: path-not-permitted
     object: '{path}'
-    meaning: From 2019 on the server runs as the user mssql, who may not write the folder.
+    meaning: SQL Server 2019 and later run as the user mssql, which cannot write to the folder.
     fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /var/opt/mssql`'
     versions: ">=2019"
     source: microsoft/mssql-docker#739; microsoft/mssql-docker linux/preview/examples/mssql-server-linux-non-root/Dockerfile-2019 @d7e572d6
@@ -55,7 +55,7 @@ rules:
   - match: '/opt/mssql/bin/sqlservr: Error: The system directory [/.system] could not be created. File: {file} [Status: 0xC0000022 Access Denied errno = 0xD(13) Permission denied]'
     class: path-not-permitted
     object: /.system
-    meaning: The container runs as a user without a home.
+    meaning: The container runs as a user without a home directory.
     fix: Run the service as the image's own non-root user, 10001, and make that user the owner of the mounted folder.
     source: microsoft/mssql-docker#735; microsoft/mssql-docker linux/preview/examples/mssql-server-linux-non-root/Dockerfile-2019 @d7e572d6
     examples:
@@ -78,7 +78,7 @@ rules:
   - match: "Login failed for user '{user}'. Reason: Password did not match that for the login provided. [CLIENT: {}]"
     class: wrong-credentials
     object: sa
-    meaning: A client has another password; the variable only applies on the first start.
+    meaning: A client uses a different password; the password variable only applies on the first start.
     fix: Change it with ALTER LOGIN, or give the client the old one.
     source: seen in public reports
   - match: 'This is an evaluation version'
@@ -86,4 +86,4 @@ rules:
     meaning: No licence key is set.
   - match: 'will run as non-root by default'
     role: noise
-    meaning: Normal at the start.
+    meaning: Normal at startup.

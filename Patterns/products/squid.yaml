@@ -8,7 +8,7 @@ rules:
   - match: "FATAL: Cannot open '{file}' for writing"
     class: path-not-permitted
     object: '{file}'
-    meaning: Squid writes its logs as cache_effective_user, who may not open this file.
+    meaning: Squid writes its logs as cache_effective_user, which has no permission to open this file.
     fix: Let the cache_effective_user, which the next lines name, write to the folder of {file}.
     source: squid-cache/squid src/log
   - match: 'FATAL: Bungled {file} line {line}'

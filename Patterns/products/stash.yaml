@@ -11,8 +11,13 @@ rules:
   - match: 'schema version {version} is incompatible with required schema version {needed}'
     class: data-version
     meaning: The database was written by a newer version than the one of this image.
-    fix: Go back to the newer image, or restore the backup of stash-go.sqlite that was made before the upgrade.
+    fix: Go back to the newer image. To downgrade instead, copy stash-go.sqlite and then restore its pre-upgrade backup; changes since the backup are lost.
     source: stashapp/stash pkg/sqlite/database.go @cf3489ef
+    examples:
+      match:
+        - |
+          stash-1  | schema version 72 is incompatible with required schema version 68
+          stash-1 exited with code 1
   - class: path-not-permitted
     match:
       - 'error creating config directory: {cause}'
@@ -34,9 +39,9 @@ rules:
   - match: 'An error occurred migrating the database to the latest schema version. The backup database file was automatically renamed to restore the database.'
     class: data-damaged
     object: stash-go.sqlite
-    meaning: The upgrade of the schema failed, and the old database was put back.
+    meaning: The schema upgrade failed, and the old database was restored.
     fix: Use the earlier image until the error that follows is solved.
     source: stashapp/stash internal/manager @cf3489ef
   - match: 'not found. Assuming new system...'
     role: noise
-    meaning: The first start.
+    meaning: This is the first start.

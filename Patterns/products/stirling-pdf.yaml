@@ -8,8 +8,13 @@ rules:
     class: path-not-permitted
     object: '/configs'
     meaning: The mounted folder cannot be written by the user of the container.
-    fix: 'Give the mounted folders to the user in user: or PUID, and create them on the host before the first start.'
+    fix: 'Change the owner of the mounted folders to the user set in user: or PUID, and create them on the host before the first start.'
     source: Stirling-Tools/Stirling-PDF#6060; Stirling-Tools/Stirling-PDF scripts/init-without-ocr.sh
+    examples:
+      match:
+        - |
+          stirling-pdf-1  | java.nio.file.AccessDeniedException: ./configs/settings.yml
+          stirling-pdf-1 exited with code 1
   - match: 'Standard Commons Logging discovery in action with spring-jcl'
     role: noise
-    meaning: A hint for its programmers.
+    meaning: This notice is for the application's developers.

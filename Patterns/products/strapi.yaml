@@ -12,7 +12,7 @@ rules:
   - match: 'Missing jwtSecret. Please, set configuration variable "jwtSecret" for the users-permissions plugin in config/plugins.js'
     class: setting-missing
     object: JWT_SECRET
-    meaning: The secret for the users is missing.
+    meaning: The JWT secret for users is missing.
     fix: Set JWT_SECRET.
     source: strapi/strapi packages/plugins/users-permissions/server (bootstrap)
   - match: 'Missing admin.auth.secret configuration. The SessionManager requires a JWT secret'
@@ -25,8 +25,13 @@ rules:
     class: connection-refused
     object: DATABASE_HOST
     meaning: The database does not answer.
-    fix: Use the service name and wait for it.
+    fix: Use the database's service name, and wait until the database is ready.
     source: libuv/libuv include/uv.h @6179e7af8
+    examples:
+      match:
+        - |
+          strapi-1  | Error: connect ECONNREFUSED 172.18.0.2:5432
+          strapi-1 exited with code 1
   - match: 'Missing apiToken.salt'
     class: setting-missing
     object: API_TOKEN_SALT

@@ -7,21 +7,35 @@ rules:
     class: setting-missing
     object: SUPERSET_SECRET_KEY
     meaning: No custom secret key is set.
-    fix: Set SUPERSET_SECRET_KEY to a long random string and keep it. Saved database passwords need the old key to be encrypted again.
+    fix: If Superset has saved database passwords, back up its database and set PREVIOUS_SECRET_KEY in superset_config.py to the key that encrypted them, even if that is the default key. Set SUPERSET_SECRET_KEY to a long random string and keep it, then run superset re-encrypt-secrets for any saved passwords.
     source: apache/superset superset/initialization/__init__.py
+    examples:
+      match:
+        - |
+          superset-1  | A Default SECRET_KEY was detected, please use superset_config.py to override it.
+          superset-1 exited with code 1
   - match: 'Refusing to start due to insecure SECRET_KEY'
     class: setting-missing
     object: SUPERSET_SECRET_KEY
-    meaning: Outside of debug mode the default key ends the start.
-    fix: Set SUPERSET_SECRET_KEY. Saved database passwords need the old key to be encrypted again.
+    meaning: Superset refuses to start with the default key, except in debug mode.
+    fix: If Superset has saved database passwords, back up its database and set PREVIOUS_SECRET_KEY in superset_config.py to the key that encrypted them, even if that is the default key. Set SUPERSET_SECRET_KEY to a long random string and keep it, then run superset re-encrypt-secrets for any saved passwords.
     versions: ">=2.1"
     source: apache/superset superset/initialization/__init__.py
+    examples:
+      match:
+        - |
+          superset-1  | Refusing to start due to insecure SECRET_KEY
+          superset-1 exited with code 1
   - match: 'ValueError: Invalid decryption key'
     class: setting-invalid
     object: SUPERSET_SECRET_KEY
     meaning: The secret key was changed, and stored passwords cannot be read.
-    fix: Put back the old key, or run re-encrypt-secrets with PREVIOUS_SECRET_KEY.
+    fix: Set the secret key back to its old value. To keep the new key instead, back up Superset's database, set PREVIOUS_SECRET_KEY in superset_config.py to the old key, and run superset re-encrypt-secrets.
     source: seen in public reports
+    examples:
+      match:
+        - |
+          superset-1  | ValueError: Invalid decryption key
   - match: "ModuleNotFoundError: No module named 'psycopg2'"
     class: module-missing
     object: psycopg2

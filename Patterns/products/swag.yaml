@@ -6,21 +6,29 @@ rules:
   - match: 'Please pass your URL as an environment variable in your docker run command. See docker info for more details.'
     class: setting-missing
     object: URL
-    meaning: The domain is not given, and it waits forever.
+    meaning: The domain is not set, so the container waits indefinitely.
     fix: Set URL=example.com.
     source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-require-url/run @bc02502e
   - match: 'Cert does not exist! Please see the validation error above. The issue may be due to incorrect dns or port forwarding settings.'
     class: peer-unreachable
     object: ports 80 and 443
     meaning: "Let's Encrypt could not reach this container under the domain, so there is no certificate and nginx is not started."
-    fix: Let the name point to your address and forward port 80 to this container, or use VALIDATION=dns; try with STAGING=true because tries are limited.
+    fix: Point the domain at your address and forward port 80 to this container, or use VALIDATION=dns. Test with STAGING=true, because attempts are rate-limited.
     source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
+    examples:
+      match:
+        - |
+          swag-1  | Cert does not exist! Please see the validation error above. The issue may be due to incorrect dns or port forwarding settings.
   - match: 'Cert does not exist! Please see the validation error above. Make sure you entered correct credentials into the {file} file.'
     class: wrong-credentials
     object: '/config/dns-conf'
     meaning: The DNS provider refused the key, so there is no certificate and nginx is not started.
-    fix: 'Write a valid key with the right to edit DNS records into {file}.'
+    fix: 'Write a valid key with permission to edit DNS records into {file}.'
     source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
+    examples:
+      match:
+        - |
+          swag-1  | Cert does not exist! Please see the validation error above. Make sure you entered correct credentials into the /config/dns-conf/cloudflare.ini file.
   - match: 'Please set the DNSPLUGIN variable to one of the following:'
     class: setting-invalid
     object: DNSPLUGIN
@@ -30,18 +38,18 @@ rules:
   - match: 'ZeroSSL is selected as the cert provider, but the e-mail address has not been entered.'
     class: setting-missing
     object: EMAIL
-    meaning: ZeroSSL needs an e-mail address, and it waits forever.
+    meaning: ZeroSSL requires an e-mail address, so the container waits indefinitely.
     fix: "Set EMAIL, or remove CERTPROVIDER to use Let's Encrypt."
     source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
   - match: 'Unable to retrieve EAB credentials from ZeroSSL.'
     class: peer-unreachable
     object: api.zerossl.com
-    meaning: The container cannot reach ZeroSSL, or its names are not resolved.
+    meaning: The container cannot reach ZeroSSL or cannot resolve its host names.
     fix: Check DNS and internet access from the container.
     source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
   - match: 'No e-mail address entered or address invalid'
     role: noise
-    meaning: It only means no mail about the certificate.
+    meaning: The only effect is that you receive no e-mail about the certificate.
   - match: 'are using certificates from the obsolete location'
     role: noise
     meaning: They still work; change the paths.

@@ -7,21 +7,31 @@ rules:
   - match: 'Environment variable not found: "{name}".'
     class: setting-missing
     object: '{name}'
-    meaning: The settings use a variable that is not given.
+    meaning: The settings use a variable that is not set.
     fix: Set it in the compose file or in .env.
     source: symfony/symfony src/Symfony/Component/DependencyInjection/EnvVarProcessor.php @5feb7493c37
   - match: 'Unable to create the "{name}" directory ({path}).'
     class: path-not-permitted
     object: '{path}'
-    meaning: The cache or log folder cannot be made.
-    fix: Give var/ to www-data.
+    meaning: The cache or log folder cannot be created.
+    fix: Change the owner of var/ to www-data.
     source: symfony/symfony src/Symfony/Component/HttpKernel/Kernel.php @5feb7493c37
+    examples:
+      match:
+        - |
+          symfony-1  | Unable to create the "cache" directory (/app/var/cache/prod).
+          symfony-1 exited with code 1
   - match: 'Unable to write in the "{name}" directory ({path}).'
     class: path-not-permitted
     object: '{path}'
     meaning: The cache or log folder cannot be written.
-    fix: Give var/ to www-data, and do not run the console as root.
+    fix: Change the owner of var/ to www-data, and do not run the console as root.
     source: symfony/symfony src/Symfony/Component/HttpKernel/Kernel.php @5feb7493c37
+    examples:
+      match:
+        - |
+          symfony-1  | Unable to write in the "cache" directory (/app/var/cache/prod).
+          symfony-1 exited with code 1
   - match: 'Unable to read the "{path}" environment file.'
     class: file-missing
     object: .env

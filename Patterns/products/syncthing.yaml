@@ -18,6 +18,6 @@ rules:
   - match: 'folder marker missing'
     class: file-missing
     object: .stfolder
-    meaning: The folder that is synchronised is empty or not mounted; it stops so that nothing gets deleted elsewhere.
+    meaning: The synchronised folder is empty or not mounted. Syncing stops so that nothing gets deleted elsewhere.
     fix: Mount the right folder. Create .stfolder in it only when it is really the right one.
     source: syncthing/syncthing lib/config/folderconfiguration.go @328d910a

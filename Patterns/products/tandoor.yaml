@@ -7,7 +7,7 @@ rules:
   - match: "The environment variable 'SECRET_KEY' (or 'SECRET_KEY_FILE' that points to an existing file) is not set but REQUIRED for running Tandoor!"
     class: setting-missing
     object: SECRET_KEY
-    meaning: There is no key for the logins.
+    meaning: The secret key for login sessions is not set.
     fix: Set SECRET_KEY to a long random string and keep it; in .env put it in single quotes if it has a $.
     source: TandoorRecipes/recipes boot.sh @d206eddb
   - match: "The environment variable 'POSTGRES_PASSWORD' (or 'POSTGRES_PASSWORD_FILE' that points to an existing file) is not set but REQUIRED for running Tandoor!"
@@ -25,6 +25,6 @@ rules:
   - match: 'chmod: {path}: Operation not permitted'
     class: path-not-permitted
     object: '/opt/recipes/mediafiles'
-    meaning: The folder of the pictures is on a file system where modes cannot be changed, or belongs to another user.
+    meaning: The media folder is on a file system where permissions cannot be changed, or belongs to another user.
     fix: Use a folder on a local disk or a named volume for /opt/recipes/mediafiles.
     source: TandoorRecipes/recipes boot.sh @d206eddb

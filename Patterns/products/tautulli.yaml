@@ -10,7 +10,7 @@ rules:
       - 'Cannot write to the data directory: {path}. Exiting...'
       - 'Could not create data directory: {path}. Exiting....'
     object: '{path}'
-    meaning: The user of PUID may not write the folder.
+    meaning: The user set by PUID cannot write to the folder.
     fix: Set PUID and PGID to the owner of the folder on the host.
     source: Tautulli/Tautulli Tautulli.py @c7153deb
   - class: path-not-permitted
@@ -25,8 +25,13 @@ rules:
     class: data-damaged
     object: tautulli.db
     meaning: 'The database cannot be opened: damaged, or on a network disk.'
-    fix: Put back a copy from the backups folder below /config.
+    fix: Copy the current database, then restore one from the backups folder under /config; changes since the backup are lost.
     source: Tautulli/Tautulli plexpy/__init__.py @c7153deb
+    examples:
+      match:
+        - |
+          tautulli-1  | Can't connect to the database: database disk image is malformed
+          tautulli-1 exited with code 1
   - match: 'Tautulli WebStart :: Failed to start Tautulli: {cause}'
     class: port-taken
     object: '8181'

@@ -9,8 +9,13 @@ rules:
     class: setting-invalid
     object: '{file}'
     meaning: The configuration has an error.
-    fix: Correct it; telegraf --test tries it.
+    fix: Correct the configuration, and check it with telegraf --test.
     source: influxdata/telegraf cmd/telegraf/telegraf.go @b2726314
+    examples:
+      match:
+        - |
+          telegraf-1  | error loading config file /etc/telegraf/telegraf.conf: line 12: invalid TOML syntax
+          telegraf-1 exited with code 1
   - match: 'no outputs found, probably invalid config file provided'
     class: setting-missing
     object: outputs
@@ -26,18 +31,26 @@ rules:
   - match: 'Failed to connect to [{output}], retrying in 15s, error was {cause}'
     class: connection-refused
     object: '{output}'
-    meaning: The output does not answer at the start; it tries once more and then ends.
-    fix: Let it start later, and use the service name.
+    meaning: The output did not respond at startup; Telegraf retries once and then exits.
+    fix: Start Telegraf later, and use the output's service name.
     source: influxdata/telegraf agent/agent.go @b2726314
+    examples:
+      match:
+        - |
+          telegraf-1  | Failed to connect to [outputs.mqtt], retrying in 15s, error was "dial tcp 172.18.0.2:1883: connect: connection refused"
   - match: 'failed to write metrics to {bucket} (401 Unauthorized):'
     class: wrong-credentials
-    meaning: The token is wrong or has no right on that bucket.
-    fix: Give a token that may write.
+    meaning: The token is wrong or has no permission for that bucket.
+    fix: Use a token with write permission.
     source: influxdata/telegraf plugins/outputs/influxdb_v2/http.go @b2726314
+    examples:
+      match:
+        - |
+          telegraf-1  | failed to write metrics to metrics (401 Unauthorized): unauthorized access
   - match: 'permission denied while trying to connect to the {} at unix:///var/run/docker.sock'
     class: path-not-permitted
     object: /var/run/docker.sock
-    meaning: Telegraf runs as its own user, who may not use the socket.
+    meaning: Telegraf runs as its own user, which has no permission to use the socket.
     fix: >-
       Set the endpoint of inputs.docker to a Docker socket proxy that allows only reading. Decide whether to add the
       socket's group with group_add instead: that gives the container control of the host.
@@ -56,5 +69,9 @@ rules:
     class: limit-reached
     object: metric_buffer_limit
     meaning: The output is too slow or unavailable.
-    fix: Check why the output does not answer; the lost values do not come back.
+    fix: Check why the output does not answer; the dropped metrics cannot be recovered.
     source: influxdata/telegraf models/running_output.go @b2726314
+    examples:
+      match:
+        - |
+          telegraf-1  | Metric buffer overflow; 250 metrics have been dropped

@@ -15,5 +15,10 @@ rules:
     class: path-not-permitted
     object: '{path}'
     meaning: The data folder belongs to another user.
-    fix: Mount the data at /var/tempo and keep the storage paths below it. Give a folder of the host, or a volume that an older image wrote as root, to uid 10001.
+    fix: Mount the data at /var/tempo and keep the storage paths below it. For a host folder, or a volume that an older image wrote as root, change the owner to uid 10001.
     source: golang/go; grafana/tempo cmd/tempo/Dockerfile
+    examples:
+      match:
+        - |
+          tempo-1  | mkdir /var/tempo/blocks: permission denied
+          tempo-1 exited with code 1

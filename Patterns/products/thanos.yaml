@@ -6,19 +6,19 @@ rules:
   - match: 'no external labels configured on Prometheus server, uniquely identifying external labels must be configured'
     class: setting-missing
     object: external_labels
-    meaning: Prometheus has no labels that tell its data from others.
+    meaning: Prometheus has no external labels that uniquely identify its data.
     fix: 'Add global: external_labels: to prometheus.yml.'
     source: thanos-io/thanos cmd/thanos/sidecar.go @e103a81b
   - match: 'no external labels configured for receive, uniquely identifying external labels must be configured'
     class: setting-missing
     object: '--label'
-    meaning: The receiver has no labels that tell its data from others.
+    meaning: The receiver has no external labels that uniquely identify its data.
     fix: 'Add --label=''receive_replica="0"'' to the command.'
     source: thanos-io/thanos cmd/thanos/receive.go @e103a81b
   - match: 'Compaction needs to be disabled (storage.tsdb.min-block-duration = storage.tsdb.max-block-duration)'
     class: setting-invalid
     object: '--storage.tsdb.max-block-duration'
-    meaning: Prometheus joins its blocks before the sidecar has sent them.
+    meaning: Prometheus compacts its blocks before the sidecar has uploaded them.
     fix: Start Prometheus with both values at 2h.
     source: thanos-io/thanos cmd/thanos/sidecar.go @e103a81b
   - match: 'critical error detected; halting'

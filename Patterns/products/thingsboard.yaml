@@ -9,6 +9,6 @@ rules:
     class: database-not-prepared
     any-program: true
     object: '{table}'
-    meaning: The tables were not made yet.
+    meaning: The database tables have not been created yet.
     fix: Check that it points to the right database. A new one needs the installation step of the image first.
     source: postgres/postgres

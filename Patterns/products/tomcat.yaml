@@ -8,7 +8,7 @@ rules:
     any-program: true
   - match: 'One or more listeners failed to start. Full details will be found in the appropriate container log file'
     class: program-bug
-    meaning: A part of the web application raised an error at its start.
+    meaning: A component of the web application raised an error at startup.
     fix: Read localhost.{date}.log in the logs folder, which does not go to docker logs.
     source: apache/tomcat java/org/apache/catalina/core/LocalStrings.properties @84ac9af072
   - match: 'Failed to initialize component [{component}]'
@@ -20,8 +20,13 @@ rules:
     class: port-taken
     object: '{port}'
     meaning: The shutdown port (8005) is in use.
-    fix: Give each Tomcat on the host network its own.
+    fix: Give each Tomcat on the host network its own shutdown port.
     source: apache/tomcat java/org/apache/catalina/core/LocalStrings.properties @84ac9af072
+    examples:
+      match:
+        - |
+          tomcat-1  | Failed to create server shutdown socket on address [localhost] and port [8005]
+          tomcat-1 exited with code 1
   - match: 'The web application [{}] appears to have started a thread named [{}] but has failed to stop it.'
     role: noise
-    meaning: A leak at a stop; harmless for the run.
+    meaning: A thread leaked at shutdown; this does not affect normal operation.

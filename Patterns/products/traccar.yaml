@@ -7,7 +7,7 @@ rules:
   - match: 'Database is in a locked state. It could be due to early service termination on a previous launch.'
     class: data-locked
     object: DATABASECHANGELOGLOCK
-    meaning: It was stopped while it upgraded the database, and the lock stayed.
+    meaning: Traccar was stopped during a database upgrade, and the lock was not released.
     fix: 'Make sure that no other Traccar runs, then run in the database: UPDATE DATABASECHANGELOGLOCK SET locked = 0.'
     source: traccar/traccar src/main/java/org/traccar/storage/DatabaseModule.java @9e5c458a
   - match: 'Configuration file is not provided'
@@ -19,6 +19,6 @@ rules:
   - match: 'Configuration file is not a valid XML document'
     class: setting-invalid
     object: traccar.xml
-    meaning: The configuration has an error, or a folder was made in its place by the mount.
+    meaning: The configuration has an error, or the mount created a folder in its place.
     fix: Create the file on the host before the first start; write & as &amp; in the address of the database.
     source: traccar/traccar src/main/java/org/traccar/config/Config.java @9e5c458a

@@ -10,13 +10,17 @@ rules:
     class: path-not-permitted
     object: '{file}'
     mode: go-rwx
-    meaning: The file with certificates may be read by others; the resolver is skipped and the default certificate is served.
-    fix: chmod 600 acme.json, or keep it in a named volume; on Windows mounts modes cannot be kept.
+    meaning: The certificate file is readable by other users; the resolver is skipped and the default certificate is served.
+    fix: Run chmod 600 acme.json, or keep the file in a named volume; Windows mounts do not preserve file modes.
     source: traefik/traefik pkg/provider/acme/local_store_unix.go @fd5a576d
+    examples:
+      match:
+        - |
+          traefik-1  | permissions 644 for /letsencrypt/acme.json are too open, please use 600
   - match: 'client version {} is too old. Minimum supported API version is {}, please upgrade your client to a newer version'
     class: protocol-mismatch
     object: /var/run/docker.sock
-    meaning: The Docker client inside an old Traefik speaks an API that Engine 29 no longer takes.
+    meaning: The Docker client in older Traefik versions uses an API version that Engine 29 no longer supports.
     fix: Use Traefik 3.6.1 or later (2.11.31 in the 2 series).
     source: moby/moby daemon/server/middleware/version.go @b985e231
   - match: 'permission denied while trying to connect to the {} at unix:///var/run/docker.sock'
@@ -35,7 +39,7 @@ rules:
   - match: 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock'
     class: file-missing
     object: /var/run/docker.sock
-    meaning: Traefik cannot ask Docker for the containers.
+    meaning: Traefik cannot get the list of containers from Docker.
     fix: >-
       Set providers.docker.endpoint to a Docker socket proxy that allows only reading. Decide whether to mount
       /var/run/docker.sock instead: that gives the container control of the host, even with :ro.
@@ -60,30 +64,38 @@ rules:
   - match: 'is skipped from the resolvers list'
     class: path-not-permitted
     object: acme.json
-    meaning: The store of the certificates cannot be used, so no certificate is made.
+    meaning: The certificate storage cannot be used, so no certificate is issued.
     fix: Set mode 600 on acme.json on the host; it must be a file, not a folder.
     source: traefik/traefik cmd/traefik/traefik.go @fd5a576d
   - match: 'Docker provider `swarmMode` option has been removed in v3, please use the Swarm Provider instead.'
     class: setting-invalid
-    meaning: Start options of version 2 are still set; there are similar lines for pilot, marathon, rancher, jaeger and others.
+    meaning: Startup options from version 2 are still set; there are similar lines for pilot, marathon, rancher, jaeger and others.
     fix: Remove or rename the option that is named.
     versions: ">=3"
     source: traefik/traefik pkg/cli/deprecation.go @fd5a576d
   - match: 'Unable to obtain ACME certificate for domains'
     class: tls
-    meaning: 'The certificate authority refused or could not reach the server: name points elsewhere, port 80 or 443 closed, or too many tries.'
-    fix: Read the reason behind it; check DNS and the port, and test with the staging server.
+    meaning: 'The certificate authority refused the request or could not reach the server. The domain points elsewhere, port 80 or 443 is closed, or there were too many attempts.'
+    fix: Read the reason that follows; check DNS and the port, and test with the staging server.
     source: traefik/traefik pkg/provider/acme/provider.go @fd5a576d
+    examples:
+      match:
+        - |
+          traefik-1  | ERR Unable to obtain ACME certificate for domains "app.example.com"
   - match: 'Router uses a nonexistent certificate resolver'
     class: setting-invalid
-    meaning: A label names a certresolver that the start configuration does not define, or one that was skipped because of acme.json.
+    meaning: A label names a certresolver that the static configuration does not define, or one that was skipped because of acme.json.
     fix: Use the same name in both places and look for an earlier error on that resolver.
     source: traefik/traefik cmd/traefik/traefik.go @fd5a576d
   - match: "EntryPoint doesn't exist"
     class: setting-invalid
     meaning: A router asks for an entry point that is not defined.
-    fix: Use a name from --entrypoints.; spelling counts.
+    fix: Use a name defined with --entrypoints., spelled exactly the same.
     source: traefik/traefik pkg/config/runtime/runtime_http.go @fd5a576d
+    examples:
+      match:
+        - |
+          traefik-1  | ERR EntryPoint doesn't exist entryPointName=websecure routerName=app@docker
   - match: "Could not find network named {network} for container {container}. Maybe you're missing the project's prefix in the label?"
     class: name-not-resolved
     object: '{network}'
@@ -98,7 +110,7 @@ rules:
   - match: 'error while parsing rule {rule}'
     class: setting-invalid
     object: '{rule}'
-    meaning: A rule is not valid, often version 2 style with more names in one Host().
+    meaning: A rule is invalid, often because it uses the version 2 syntax with several names in one Host().
     fix: Write Host(`a`) || Host(`b`), with backticks.
     source: traefik/traefik pkg/muxer/http/mux.go @fd5a576d
   - match: 'middleware "{name}" does not exist'
@@ -120,7 +132,7 @@ rules:
   - match: 'Timeout during connect (likely firewall problem)'
     class: peer-unreachable
     object: '80'
-    meaning: The certificate authority does not reach this machine from outside.
+    meaning: The certificate authority cannot reach this machine from outside.
     fix: Open ports 80 and 443 in the firewall and forward them in the router; the DNS name must point to this machine.
     source: letsencrypt/boulder
   - match: 'DNS problem: NXDOMAIN looking up'
@@ -149,7 +161,7 @@ rules:
     source: output of Traefik 3.7.1
   - match: 'Traefik can reject some encoded characters in the request path.'
     role: noise
-    meaning: Hint on a default of newer versions.
+    meaning: This is a notice about a default in newer versions.
   - match: 'Could not enable Watchdog'
     role: noise
     meaning: Only for systemd.

@@ -18,18 +18,22 @@ rules:
     class: refused-by-policy
     object: '{host}'
     meaning: The host name that was used is not allowed.
-    fix: If it is a name of your server, add it to HOST_WHITELIST; or use the address.
+    fix: If it is a name of your server, add it to HOST_WHITELIST; or connect by IP address.
     source: transmission/transmission libtransmission/rpc-server.cc @85fc9d915
+    examples:
+      match:
+        - |
+          transmission-1  | Rejected request from downloads.example.com (Host not whitelisted)
   - match: 'Rejected request from {host} (failed authentication)'
     class: wrong-credentials
     object: '{host}'
-    meaning: User or password of the client is wrong.
+    meaning: The client's user name or password is wrong.
     fix: Set the same USER and PASS in the client.
     source: transmission/transmission libtransmission/rpc-server.cc @85fc9d915
   - match: 'Rejected request from {host} (brute force protection active)'
     class: refused-by-policy
     object: '{host}'
-    meaning: Too many wrong logins.
+    meaning: There were too many failed logins.
     fix: Correct the client's password and restart the container.
     source: transmission/transmission libtransmission/rpc-server.cc @85fc9d915
   - match: "Couldn't bind port {port} on {address}: {cause} ({}) -- Is another copy of Transmission already running?"
@@ -48,17 +52,25 @@ rules:
     class: path-not-permitted
     object: '{path}'
     meaning: A file of the config or download folder cannot be written (permissions or full disk).
-    fix: Give the folder to PUID:PGID and check the free space.
+    fix: Change the owner of the folder to PUID:PGID, and check the free space.
     source: transmission/transmission libtransmission/torrent.cc @85fc9d915
+    examples:
+      match:
+        - |
+          transmission-1  | Couldn't save '/config/settings.json': Permission denied (13)
   - match: "Couldn't read '{path}': {cause} ("
     class: path-not-permitted
     object: '{path}'
     meaning: A file or watch folder cannot be read.
-    fix: Mount the folder and give it to PUID:PGID.
+    fix: Mount the folder and change its owner to PUID:PGID.
     source: transmission/transmission daemon/daemon.cc @85fc9d915
+    examples:
+      match:
+        - |
+          transmission-1  | Couldn't read '/config/settings.json': Permission denied (13)
   - match: 'Whitelist enabled'
     role: noise
-    meaning: Only says how the page is protected.
+    meaning: This only reports how the web interface is protected.
   - match: 'Password required'
     role: noise
-    meaning: Only says how the page is protected.
+    meaning: This only reports how the web interface is protected.

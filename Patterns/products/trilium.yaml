@@ -12,15 +12,20 @@ rules:
   - match: 'Direct migration from your current version is not supported. Please upgrade to the latest v0.60.4 first'
     class: data-version
     object: document.db
-    meaning: The database is too old for a single step.
+    meaning: The database is too old to upgrade in a single step.
     fix: Start the image 0.60.4 once with a copy of the data, then this one.
     source: TriliumNext/Notes translations/en/server.json @841fddb2
   - match: 'Error during migration to version {version}: {cause}'
     class: data-damaged
     object: document.db
     meaning: The upgrade of the database failed.
-    fix: Put back the copy from the backup folder with the earlier image.
+    fix: Copy the current database, then restore the one in the backup folder and use the earlier image; changes since the backup are lost.
     source: TriliumNext/Notes translations/en/server.json @841fddb2
+    examples:
+      match:
+        - |
+          trilium-1  | Error during migration to version 228: SqliteError: database disk image is malformed
+          trilium-1 exited with code 1
   - match: 'Port {port} is already in use. Most likely, another Trilium process is already running.'
     class: port-taken
     object: '{port}'
@@ -30,7 +35,7 @@ rules:
   - match: "Unable to start the server on host '{host}'."
     class: listens-elsewhere
     object: TRILIUM_HOST
-    meaning: This address is not one of the container.
+    meaning: This address does not belong to the container.
     usual-fix: true
     fix: Set TRILIUM_HOST=0.0.0.0.
     source: TriliumNext/Notes src/www.ts @841fddb2

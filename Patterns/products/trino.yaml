@@ -7,14 +7,24 @@ rules:
     class: setting-invalid
     object: '{property}'
     meaning: 'This version does not know {property}, so it does not start.'
-    fix: 'Remove {property} from the file of the catalog or from config.properties, or use its new name.'
+    fix: 'Remove {property} from the catalog file or from config.properties, or use its new name.'
     source: trinodb/trino#17781
+    examples:
+      match:
+        - |
+          trino-1  | Configuration property 'query.max-total-memory-per-node' was not used
+          trino-1 exited with code 1
   - match: "Invalid value '{value}' for type {type} (property '{property}')"
     class: setting-invalid
     object: '{property}'
     meaning: '{property} does not take this value.'
-    fix: Correct it in the file of the catalog.
+    fix: Correct it in the catalog file.
     source: trinodb/trino#17781
+    examples:
+      match:
+        - |
+          trino-1  | Invalid value 'lots' for type DataSize (property 'query.max-memory')
+          trino-1 exited with code 1
   - class: file-missing
     match:
       - 'Config file is missing: {file}'

@@ -9,7 +9,7 @@ rules:
       - 'configuration path {path} is not r/w'
       - 'failed to create settings directory {path}'
     object: '{path}'
-    meaning: The user of PUID may not write the configuration.
+    meaning: The user set by PUID cannot write to the configuration folder.
     fix: Set PUID and PGID to the owner of the folder on the host.
     source: tvheadend/tvheadend src/config.c @80729d2f
   - class: setting-missing
@@ -22,7 +22,7 @@ rules:
     source: tvheadend/tvheadend src/config.c @80729d2f
   - match: 'found duplicate source id'
     role: noise
-    meaning: A list of channels that comes with it.
+    meaning: This concerns a channel list that ships with Tvheadend.
   - match: 'Access control checking disabled'
     role: noise
     meaning: Fine for the first set-up only.

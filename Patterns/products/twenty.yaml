@@ -9,4 +9,4 @@ rules:
     source: twentyhq/twenty#7768
   - match: 'Database setup and migrations are disabled, skipping'
     role: noise
-    meaning: The settings ask for this.
+    meaning: This is the configured behavior.

@@ -31,9 +31,13 @@ rules:
   - match: 'Giving up parsing nodes configuration'
     class: cluster-membership
     object: '--nodes'
-    meaning: The file with the members is wrong.
-    fix: Use host:8107:8108 for each, without blanks.
+    meaning: The nodes file is invalid.
+    fix: Use host:8107:8108 for each node, without spaces.
     source: typesense/typesense src/raft_server.cpp @4a092b04
+    examples:
+      match:
+        - |
+          typesense-1  | Giving up parsing nodes configuration
   - match: 'Multi-node with no leader: refusing to reset peers.'
     class: cluster-membership
     object: peering
@@ -42,9 +46,13 @@ rules:
     source: typesense/typesense src/raft_server.cpp @4a092b04
   - match: 'Not Ready or Lagging'
     class: not-ready-yet
-    meaning: It still loads its data into memory.
-    fix: Wait; large sets take minutes.
+    meaning: Typesense is still loading its data into memory.
+    fix: Wait; large data sets take minutes.
     source: typesense/typesense src/http_server.cpp @4a092b04
+    examples:
+      match:
+        - |
+          typesense-1  | Not Ready or Lagging
   - match: 'Rejecting write: running out of resource type:'
     class: disk-full
     meaning: Disk or memory is nearly full and writes are refused.

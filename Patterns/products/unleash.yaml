@@ -19,7 +19,7 @@ rules:
       - 'Admin token cannot be scoped to single project'
       - 'Admin token cannot be scoped to single environment'
     object: INIT_ADMIN_API_TOKENS
-    meaning: The token for the start has the wrong form.
+    meaning: The initial token has the wrong format.
     fix: 'Write it as *:*.long-random-text.'
     source: Unleash/unleash src/lib/types/models/api-token.ts @ceeb5a9c
   - match: 'Could not check newest version'

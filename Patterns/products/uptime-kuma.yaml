@@ -9,8 +9,13 @@ rules:
     class: data-damaged
     object: /app/data/kuma.db
     meaning: The database cannot be opened; the text tells whether it is permissions, a lock or damage.
-    fix: Keep /app/data on a local disk, not on NFS, and give it to the right user; restore a backup if it is malformed.
+    fix: Keep /app/data on a local disk, not on NFS, and make the correct user its owner. If the database is malformed, copy it and then restore a backup; changes since the backup are lost.
     source: louislam/uptime-kuma server/server.js @6398a9581
+    examples:
+      match:
+        - |
+          uptime-kuma-1  | Failed to prepare your database: SQLITE_IOERR: disk I/O error
+          uptime-kuma-1 exited with code 1
   - match: 'Cannot listen: {cause}'
     class: port-taken
     object: '3001'
@@ -20,13 +25,18 @@ rules:
   - match: 'Start Uptime-Kuma failed due to issue patching the database'
     class: data-version
     object: kuma.db
-    meaning: A change of the schema failed.
-    fix: Put back the backup of the data folder and start the old version; then upgrade again.
+    meaning: A schema migration failed.
+    fix: Copy the current data folder, then restore its backup; changes since the backup are lost. Start the old version, then upgrade again.
     source: louislam/uptime-kuma server/database.js @6398a9581
+    examples:
+      match:
+        - |
+          uptime-kuma-1  | Start Uptime-Kuma failed due to issue patching the database
+          uptime-kuma-1 exited with code 1
   - match: 'Database migration failed, you may be downgrading Uptime Kuma.'
     class: data-version
     object: kuma.db
-    meaning: The database is of a newer version than the program.
+    meaning: The database is from a newer version than the program.
     fix: Use the newer image tag again.
     versions: ">=2"
     source: louislam/uptime-kuma server/database.js @6398a9581

@@ -26,12 +26,17 @@ rules:
   - match: "Fatal error, can't open config file '{path}': No such file or directory"
     class: file-missing
     object: '{path}'
-    meaning: 'The config file named in command: is not in the container, or a folder was made in its place by a bind mount.'
-    fix: Create the file on the host before the first up, and mount the file or its folder.
+    meaning: 'The config file named in command: is not in the container, or a bind mount created a folder in its place.'
+    fix: Create the file on the host before the first start, and mount the file or its folder.
     source: valkey-io/valkey src/config.c @55bbbe09
+    examples:
+      match:
+        - |
+          valkey-1  | Fatal error, can't open config file '/etc/valkey/valkey.conf': No such file or directory
+          valkey-1 exited with code 1
   - match: '*** FATAL CONFIG FILE ERROR (Version {version}) ***'
     class: setting-invalid
-    meaning: 'A line of the config or an option of command: is refused; the next lines quote it and give the reason.'
+    meaning: 'A line in the config file or an option in command: is invalid; the next lines quote it and give the reason.'
     fix: Correct the option that the log quotes; the line after it says what is wrong.
     source: valkey-io/valkey src/config.c @55bbbe09
   - match: "Can't handle RDB format version {version}"
@@ -55,7 +60,7 @@ rules:
   - match: "Can't open or create append-only dir {path}: Permission denied"
     class: path-not-permitted
     object: '{path}'
-    meaning: The valkey user may not write in the data folder.
+    meaning: The valkey user cannot write to the data folder.
     fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R valkey:valkey /data`'
     source: valkey-io/valkey src/aof.c @55bbbe09
   - match: 'Failed opening the temp RDB file {file} (in server root dir {path}) for saving: Permission denied'
@@ -68,8 +73,12 @@ rules:
     class: disk-full
     object: stop-writes-on-bgsave-error
     meaning: 'Writes are refused because the last snapshot failed: no space, no permissions, or no memory for the fork.'
-    fix: Look in the server log for the reason of the failed save and repair that; switching the option off only hides it.
+    fix: Find the cause of the failed save in the server log and fix it; switching the option off only hides it.
     source: valkey-io/valkey src/script.c @55bbbe09
+    examples:
+      match:
+        - |
+          valkey-1  | MISCONF Valkey is configured to save RDB snapshots, but it's currently unable to persist to disk.
   - match: "Can't save in background: fork: Cannot allocate memory"
     class: out-of-memory
     object: overcommit_memory
@@ -98,8 +107,13 @@ rules:
     class: module-missing
     object: '{path}'
     meaning: A loadmodule line names a library that is missing or is not compatible.
-    fix: Use valkey/valkey-bundle, which brings the modules, and correct the path.
+    fix: Use valkey/valkey-bundle, which includes the modules, and correct the path.
     source: valkey-io/valkey src/module.c @55bbbe09
+    examples:
+      match:
+        - |
+          valkey-1  | Module /modules/search.so failed to load: cannot open shared object file: No such file or directory
+          valkey-1 exited with code 1
   - match: '<jemalloc>: Unsupported system page size'
     class: wrong-platform
     object: page size
@@ -108,13 +122,13 @@ rules:
     source: jemalloc/jemalloc src/pages.c @295e4894
   - match: 'LOADING Valkey is loading the dataset in memory'
     class: not-ready-yet
-    meaning: The server is up but still reads its data; clients are told to wait.
+    meaning: The server is up but is still loading its data; clients are told to wait.
     fix: 'Let clients retry or use depends_on with condition: service_healthy and valkey-cli ping as the check.'
     source: valkey-io/valkey src/server.c @55bbbe09
   - match: 'environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes'
     class: setting-missing
     object: ALLOW_EMPTY_PASSWORD
-    meaning: The Bitnami image wants a password before it starts.
+    meaning: The Bitnami image requires a password before it starts.
     fix: Set VALKEY_PASSWORD.
     source: bitnami/containers
   - match: 'Wrong signature trying to load DB from file'
@@ -126,7 +140,7 @@ rules:
   - match: 'Short read or OOM loading DB. Unrecoverable error, aborting now'
     class: data-damaged
     object: dump.rdb
-    meaning: The saved data file ends too early, usually after a full disk or a cut-off copy.
+    meaning: The saved data file is truncated, usually because of a full disk or an incomplete copy.
     fix: Restore a backup of dump.rdb. Moving the file away lets the server start, but without its data.
     source: valkey-io/valkey src/rdb.c
   - match: 'Unexpected end of file reading the append only file'
@@ -138,30 +152,43 @@ rules:
   - match: "Can't open the log file"
     class: path-not-permitted
     object: logfile
-    meaning: The file of the option logfile cannot be written.
-    fix: Remove the option logfile, so that the log goes to docker logs, or give the folder to the user of the server.
+    meaning: The file set by the logfile option is not writable.
+    fix: Remove the logfile option so that the log goes to docker logs, or make the server's user the owner of the folder.
     source: valkey-io/valkey src/config.c
+    examples:
+      match:
+        - |
+          valkey-1  | Can't open the log file: Permission denied
+          valkey-1 exited with code 1
   - match: "READONLY You can't write against a read only replica"
     class: setting-invalid
     object: replicaof
-    meaning: A client writes to a replica, not to the main server.
-    fix: Let the client connect to the main server; `docker compose -f {compose-file} exec {service} valkey-cli info replication` names it.
+    meaning: A client is writing to a replica instead of the primary.
+    fix: Connect the client to the primary; `docker compose -f {compose-file} exec {service} valkey-cli info replication` names it.
     source: valkey-io/valkey src/server.c
+    examples:
+      match:
+        - |
+          valkey-1  | READONLY You can't write against a read only replica
   - match: 'CLUSTERDOWN The cluster is down'
     class: cluster-membership
     object: cluster
-    meaning: Some of the slots of the cluster are served by nobody.
+    meaning: Some of the cluster's hash slots are not served by any node.
     fix: Start the missing members; `docker compose -f {compose-file} exec {service} valkey-cli cluster nodes` lists them.
     source: valkey-io/valkey src/cluster.c
   - match: 'Error condition on socket for SYNC'
     class: connection-refused
     object: replicaof
-    meaning: The replica cannot reach the main server.
-    fix: Check that the main server runs, and the host and port in replicaof.
+    meaning: The replica cannot reach the primary.
+    fix: Check that the primary is running and that the host and port in replicaof are correct.
     source: valkey-io/valkey src/replication.c
+    examples:
+      match:
+        - |
+          valkey-1  | Error condition on socket for SYNC: Connection refused
   - match: 'Memory overcommit must be enabled!'
     role: noise
-    meaning: A hint on a host setting; the server works, only snapshots may fail when memory is short.
+    meaning: This is advice about a host setting. The server works, but snapshots may fail when memory is low.
   - match: 'no config file specified, using the default config.'
     role: noise
     meaning: Normal in containers.
@@ -170,13 +197,13 @@ rules:
     meaning: A performance hint.
   - match: 'Possible SECURITY ATTACK detected.'
     role: noise
-    meaning: Something spoke HTTP to the port, often a health check or a browser; serious only when the port is open to the internet.
+    meaning: The port received an HTTP request, often from a health check or a browser. This is serious only if the port is open to the internet.
   - match: 'User requested shutdown...'
     role: noise
     meaning: Somebody stopped the container.
   - match: 'Increased maximum number of open files to'
     role: noise
-    meaning: Normal at the start.
+    meaning: Normal at startup.
   - match: 'Error accepting a client connection:'
     role: noise
-    meaning: One client spoke without TLS, or TLS to a plain port; the server is healthy.
+    meaning: A client connected without TLS, or used TLS on a non-TLS port; the server is healthy.

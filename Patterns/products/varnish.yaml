@@ -6,9 +6,14 @@ rules:
   - match: 'could not be resolved to an IP address:'
     class: name-not-resolved
     object: default.vcl
-    meaning: The name of the backend in the VCL is not known when Varnish starts.
-    fix: Write the service name of the backend, and start it before with depends_on.
+    meaning: The backend's host name in the VCL cannot be resolved when Varnish starts.
+    fix: Use the backend's service name, and start the backend first with depends_on.
     source: varnishcache/varnish-cache lib/libvcc @27d2ce15
+    examples:
+      match:
+        - |
+          varnish-1  | Backend host '"app"' could not be resolved to an IP address: Name or service not known
+          varnish-1 exited with code 1
   - match: "Cannot read -f file '{file}'"
     class: file-missing
     object: '{file}'
@@ -24,7 +29,7 @@ rules:
   - match: 'Could not get socket {address}: {cause}'
     class: port-taken
     object: '{address}'
-    meaning: 'It cannot listen there: the port is in use, or below 1024 without the right.'
+    meaning: 'Varnish cannot listen on that address. The port is in use, or it is below 1024 and Varnish has no permission to bind it.'
     fix: Use a free port, and publish it as 80 on the host.
     source: varnishcache/varnish-cache bin/varnishd/acceptor/mgt_acceptor_tcp.c @27d2ce15
   - match: "Neither -b nor -f given. (use -f '' to override)"

@@ -20,9 +20,14 @@ rules:
     source: openbao/openbao internal/command/server.go @df6ce2ce
   - match: 'Error initializing storage of type {type}: {cause}'
     class: path-not-permitted
-    meaning: The data folder cannot be made or written, or its service does not answer.
-    fix: 'Start the storage service first, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R vault:vault /vault/file`'
+    meaning: The data folder cannot be created or written, or the storage service does not respond.
+    fix: 'Start the storage service first, or make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R vault:vault /vault/file`'
     source: openbao/openbao internal/command/server.go @df6ce2ce
+    examples:
+      match:
+        - |
+          vault-1  | Error initializing storage of type raft: open /vault/data/vault.db: permission denied
+          vault-1 exited with code 1
   - match: 'Error initializing listener of type {type}: {cause}'
     class: port-taken
     object: '8200'
@@ -51,7 +56,7 @@ rules:
   - match: 'Failed to lock memory'
     class: kernel-setting
     object: IPC_LOCK
-    meaning: Vault wants to keep its memory out of swap, and the container does not allow it.
+    meaning: Vault tries to keep its memory out of swap, and the container does not allow it.
     fix: 'Add IPC_LOCK to cap_add of the service, so that Vault can keep secrets out of swap.'
     source: hashicorp/vault
     examples:

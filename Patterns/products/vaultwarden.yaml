@@ -27,8 +27,13 @@ rules:
     class: path-not-permitted
     object: '{path}'
     meaning: The data folder cannot be written.
-    fix: Give the folder to the user of the container, and do not mount it read-only.
+    fix: Make the container's user the owner of the folder, and do not mount it read-only.
     source: dani-garcia/vaultwarden src/main.rs @1.37.2
+    examples:
+      match:
+        - |
+          vaultwarden-1  | Error creating private key 'data/rsa_key.pem'
+          vaultwarden-1 exited with code 1
   - match: 'Error creating database pool: {cause}'
     class: connection-refused
     object: DATABASE_URL
@@ -44,7 +49,6 @@ rules:
   - match: 'Error running migrations{cause}'
     class: data-version
     meaning: The schema cannot be brought up to date.
-    fix: Restore the backup of the data folder and use the version that it had, then upgrade again; check the database user's rights.
     source: dani-garcia/vaultwarden src/db/mod.rs @1.37.2
   - match: "The configured Argon2 PHC in `ADMIN_TOKEN` is invalid: '{}'"
     class: setting-invalid
@@ -55,7 +59,7 @@ rules:
   - match: 'All Duo options need to be set for global Duo support'
     class: setting-missing
     object: DUO_*
-    meaning: Duo is set up in part.
+    meaning: Duo is only partly configured.
     fix: Set all its values or none.
     source: dani-garcia/vaultwarden src/config.rs @1.37.2
   - match: 'Both `SMTP_HOST` and `SMTP_FROM` need to be set for email support without `USE_SENDMAIL`'
@@ -81,7 +85,7 @@ rules:
     meaning: It works; a hash is better.
   - match: '`ADMIN_TOKEN` is enabled but has an empty value, so the admin page will be disabled.'
     role: noise
-    meaning: The admin page is off, the vault is not touched.
+    meaning: The admin page is disabled; the vault is not affected.
   - match: 'plain text `ADMIN_TOKEN` which is insecure'
     role: noise
-    meaning: A security hint; it runs.
+    meaning: This is a security notice; the server still runs.

@@ -7,9 +7,14 @@ rules:
     role: ready
   - match: 'Configuration error.{cause}'
     class: setting-invalid
-    meaning: The configuration is refused; the error field has the place and reason.
-    fix: Correct it; vector validate tests it.
+    meaning: The configuration is invalid; the error field gives the location and the reason.
+    fix: Correct the configuration, and check it with vector validate.
     source: vectordotdev/vector src/cli.rs @c3445d42
+    examples:
+      match:
+        - |
+          vector-1  | Configuration error. error=unknown field `input`
+          vector-1 exited with code 1
   - match: 'Config file not found in path.'
     class: file-missing
     object: /etc/vector/vector.yaml
@@ -47,7 +52,7 @@ rules:
     source: vectordotdev/vector src/config/vars.rs @c3445d42
   - match: 'Healthcheck failed.'
     class: connection-refused
-    meaning: A target did not answer at the start; it keeps trying unless --require-healthy is set.
+    meaning: A sink did not respond at startup; Vector keeps trying unless --require-healthy is set.
     fix: Check the endpoint of that sink, and that both are on the same network.
     source: vectordotdev/vector src/topology/builder.rs @c3445d42
   - match: 'Healthcheck disabled.'

@@ -11,9 +11,13 @@ rules:
       - "EACCES: permission denied, open '/verdaccio/{path}'"
       - "EACCES: permission denied, mkdir '/verdaccio/{path}'"
     object: '/verdaccio/storage'
-    meaning: The mounted folder does not belong to the user of the image, 10001.
-    fix: 'If the path is below /verdaccio/storage, give that folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /verdaccio/storage`'
+    meaning: The mounted folder does not belong to the image's user (uid 10001).
+    fix: 'If the path is below /verdaccio/storage, make the container''s user the owner of that folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /verdaccio/storage`'
     source: verdaccio/verdaccio#1749
+    examples:
+      match:
+        - |
+          verdaccio-1  | EACCES: permission denied, open '/verdaccio/storage/htpasswd'
   - match: 'cannot open config file {file}: ENOENT'
     class: file-missing
     object: '{file}'

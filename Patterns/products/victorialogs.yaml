@@ -8,15 +8,25 @@ rules:
   - match: '-retentionPeriod cannot be smaller than a day; got {value}'
     class: setting-invalid
     object: '-retentionPeriod'
-    meaning: The time to keep logs is too short.
-    fix: Give -retentionPeriod=1d or more.
+    meaning: The log retention period is too short.
+    fix: Set -retentionPeriod=1d or more.
     source: VictoriaMetrics/VictoriaLogs app/vlstorage/main.go @7c0626e0
+    examples:
+      match:
+        - |
+          victorialogs-1  | -retentionPeriod cannot be smaller than a day; got 12h
+          victorialogs-1 exited with code 1
   - match: 'cannot create directory: {cause}'
     class: path-not-permitted
     object: '-storageDataPath'
     meaning: The data folder cannot be written.
-    fix: Mount a folder that the user of the container may write, and name it in -storageDataPath.
+    fix: Mount a folder that the container's user can write to, and set -storageDataPath to it.
     source: VictoriaMetrics/VictoriaLogs vendor/github.com/VictoriaMetrics/VictoriaMetrics/lib/fs @7c0626e0
+    examples:
+      match:
+        - |
+          victorialogs-1  | cannot create directory: mkdir /victoria-logs-data: permission denied
+          victorialogs-1 exited with code 1
   - match: 'cannot write data to "{file}": {cause}'
     class: disk-full
     object: '-storageDataPath'
@@ -26,9 +36,14 @@ rules:
   - match: 'indexdb directory {path} is missing, but datadb directory'
     class: data-damaged
     object: '{path}'
-    meaning: A part of one day was lost.
-    fix: Restore the folder of this day from a backup.
+    meaning: Part of one day's data was lost.
+    fix: Copy that day's folder, then restore it from a backup; logs added to it since the backup are lost.
     source: VictoriaMetrics/VictoriaLogs lib/logstorage/partition.go @7c0626e0
+    examples:
+      match:
+        - |
+          victorialogs-1  | indexdb directory /vlogs/partitions/20260105/indexdb is missing, but datadb directory /vlogs/partitions/20260105/datadb exists
+          victorialogs-1 exited with code 1
   - match: 'this could happen if VictoriaLogs shuts down uncleanly'
     role: noise
     meaning: It repairs this itself.

@@ -8,13 +8,13 @@ rules:
   - match: 'client version {old} is too old. Minimum supported API version is'
     class: protocol-mismatch
     object: DOCKER_API_VERSION
-    meaning: This version is too old for the Docker on the machine.
+    meaning: This Watchtower version is too old for the host's Docker version.
     fix: Use the maintained image nickfedor/watchtower, or set DOCKER_API_VERSION to the version that the line asks for.
     source: moby/moby
   - match: 'Only schedule or interval can be defined, not both'
     class: setting-invalid
     object: WATCHTOWER_SCHEDULE
-    meaning: Two settings for the same thing are given.
+    meaning: Both a schedule and an interval are set.
     fix: Remove WATCHTOWER_SCHEDULE or WATCHTOWER_POLL_INTERVAL.
     source: containrrr/watchtower internal/flags/flags.go @ca0e86e8
   - match: 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock'

@@ -21,12 +21,12 @@ rules:
       - 'failed sanity check, {}prop len tracker'
       - 'property length tracker: failed sanity check'
     object: proplengths
-    meaning: A file that counts the lengths of properties is damaged, usually after the power or the disk failed.
+    meaning: A file that tracks property lengths is damaged, usually after a power or disk failure.
     fix: Move that one file away and start once with RECOUNT_PROPERTIES_AT_STARTUP=true, then remove the variable; no objects are lost.
     source: read in logs of Weaviate 1.19 to 1.32; moving the file was tried on 1.32 and 1.39
   - match: 'deserialize commit log {}: unrecognized commit type'
     class: data-damaged
-    meaning: The log of a vector index is damaged; the objects are stored apart from it.
+    meaning: The commit log of a vector index is damaged; the objects are stored separately.
     source: read in logs of Weaviate 1.32
   - match: 'TLS handshake error from {}: client sent an HTTP request to an HTTPS server'
     role: noise
@@ -41,6 +41,6 @@ rules:
   - match: "vector lengths don't match"
     class: setting-invalid
     object: embedding model
-    meaning: A client asks or writes with vectors of another length than the collection has.
+    meaning: A client queries or writes with vectors whose length differs from that of the collection's vectors.
     fix: Use the embedding model with which the collection was filled, or fill a new collection with the other one.
     source: read in logs of Weaviate 1.19 to 1.32

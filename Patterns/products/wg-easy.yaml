@@ -8,7 +8,7 @@ rules:
   - match: 'WireGuard exited with the error: Cannot find device "wg0"'
     class: kernel-setting
     object: wireguard
-    meaning: The kernel of the host has no WireGuard, or the container may not make the interface.
+    meaning: The host kernel has no WireGuard support, or the container is not allowed to create the interface.
     fix: >-
       Run `sudo modprobe wireguard` on the host, and add wireguard to /etc/modules. A tunnel also needs a capability.
       Decide whether to add NET_ADMIN to cap_add: that lets the container reconfigure its network, which is the host's
@@ -22,13 +22,18 @@ rules:
   - match: "can't initialize iptables table `{table}': Table does not exist (do you need to insmod?)"
     class: kernel-setting
     object: iptable_nat
-    meaning: The old firewall module is not loaded on the host.
-    fix: Run modprobe iptable_nat ip6table_nat there and keep it in /etc/modules.
+    meaning: The legacy iptables kernel module is not loaded on the host.
+    fix: Run modprobe iptable_nat ip6table_nat on the host, and add the modules to /etc/modules.
     source: wg-easy/wg-easy#1196
+    examples:
+      match:
+        - |
+          wg-easy-1  | can't initialize iptables table `nat': Table does not exist (do you need to insmod?)
+          wg-easy-1 exited with code 1
   - match: "can't initialize iptables table `{table}': Permission denied (you must be root)"
     class: kernel-setting
     object: NET_ADMIN
-    meaning: The container lacks rights, for instance with rootless engines.
+    meaning: The container lacks the required privileges, for example on a rootless container engine.
     fix: >-
       A VPN needs a capability, and NET_RAW too on Podman. Decide whether to add NET_ADMIN to cap_add: that lets the
       container reconfigure its network, which is the host's in host mode.
@@ -41,17 +46,27 @@ rules:
   - match: 'DO NOT USE PASSWORD ENVIRONMENT VARIABLE. USE PASSWORD_HASH INSTEAD.'
     class: setting-invalid
     object: PASSWORD
-    meaning: Version 14 takes only a hash.
-    fix: Make one with the image's wgpw command and write each $ as $$ in the compose file.
+    meaning: Version 14 accepts only a password hash.
+    fix: Generate a hash with the image's wgpw command and write each $ as $$ in the compose file.
     versions: "14"
     source: wg-easy/wg-easy src/lib/Server.js @v14.0.0
+    examples:
+      match:
+        - |
+          wg-easy-1  | DO NOT USE PASSWORD ENVIRONMENT VARIABLE. USE PASSWORD_HASH INSTEAD.
+          wg-easy-1 exited with code 1
   - match: 'WG_HOST Environment Variable Not Set!'
     class: setting-missing
     object: WG_HOST
-    meaning: Up to version 14 the public name must be given.
-    fix: Set WG_HOST; version 15 asks for it on the page.
+    meaning: Up to version 14, the public hostname must be set.
+    fix: Set WG_HOST; version 15 asks for it in the web interface.
     versions: "<15"
     source: wg-easy/wg-easy src/lib/WireGuard.js @v14.0.0
+    examples:
+      match:
+        - |
+          wg-easy-1  | WG_HOST Environment Variable Not Set!
+          wg-easy-1 exited with code 1
   - match: "You can't log in with an insecure connection. Use HTTPS."
     class: refused-by-policy
     object: INSECURE

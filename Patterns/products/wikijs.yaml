@@ -14,6 +14,6 @@ rules:
   - match: 'Database Connection Error: {cause}'
     class: connection-refused
     object: DB_HOST
-    meaning: The database does not answer or refuses the login; it tries again.
+    meaning: The database does not respond or rejects the login; Wiki.js will retry.
     fix: Check DB_HOST, DB_USER, DB_PASS and DB_NAME.
     source: requarks/wiki server/core/db.js @6f042e97

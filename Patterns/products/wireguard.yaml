@@ -8,7 +8,7 @@ rules:
   - match: '**** The wireguard module is not active. If you believe that your kernel should have wireguard support already'
     class: device-missing
     object: wireguard kernel module
-    meaning: The kernel of the host has no WireGuard loaded.
+    meaning: The WireGuard kernel module is not loaded on the host.
     fix: >-
       Run `sudo modprobe wireguard` on the host, and add wireguard to /etc/modules so that it is loaded after a reboot.
     source: linuxserver/docker-wireguard root/etc/s6-overlay/s6-rc.d/init-wireguard-module/run @684a0dd1; linuxserver/docker-documentation docs/images/docker-wireguard.md @002af3ee
@@ -40,7 +40,7 @@ rules:
   - match: "**** Found WG conf {file}, but it doesn't seem to be valid, skipping. ****"
     class: setting-invalid
     object: '{file}'
-    meaning: The file has no complete tunnel.
+    meaning: The file does not contain a complete tunnel configuration.
     fix: 'Correct {file}.'
     source: linuxserver/docker-wireguard root/etc/s6-overlay/s6-rc.d/svc-wireguard/run @684a0dd1
   - class: kernel-setting
@@ -48,15 +48,19 @@ rules:
       - 'sysctl: setting key "net.ipv4.conf.all.src_valid_mark": Read-only file system'
       - "sysctl: error setting key 'net.ipv4.conf.all.src_valid_mark': Read-only file system"
     object: net.ipv4.conf.all.src_valid_mark
-    meaning: wg-quick wants to set a value that only Docker may set for the container.
+    meaning: wg-quick tries to set a sysctl that only Docker can set for the container.
     fix: 'Add sysctls: net.ipv4.conf.all.src_valid_mark=1 to the service.'
     source: linuxserver/docker-wireguard#206
   - match: 'resolvconf: command not found'
     class: module-missing
     object: resolvconf
-    meaning: A DNS line of the tunnel needs a program that is not usable here.
-    fix: 'Remove the DNS = line from the [Interface] part, or set DNS at the service.'
+    meaning: A DNS line in the tunnel configuration needs resolvconf, which is not available in the container.
+    fix: 'Set dns: on the service to the tunnel''s DNS server first, or DNS queries may bypass the tunnel. Then remove the DNS = line from the [Interface] section.'
     source: cmulk/wireguard-docker#5
+    examples:
+      match:
+        - |
+          wireguard-1  | /usr/bin/wg-quick: line 32: resolvconf: command not found
   - match: 'contains non-alphanumeric characters and thus will be skipped.'
     role: noise
-    meaning: Only this peer has no file; use letters and digits.
+    meaning: Only this peer gets no configuration file; use only letters and digits in its name.

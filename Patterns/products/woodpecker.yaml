@@ -22,54 +22,84 @@ rules:
   - match: 'forge not configured'
     class: setting-missing
     object: WOODPECKER_GITEA, WOODPECKER_GITHUB, ...
-    meaning: No code host is switched on.
-    fix: Set one of the forge switches to true, with its client id and secret.
+    meaning: No forge (code hosting service) is enabled.
+    fix: Set the variable that enables your forge to true, and set its client id and secret.
     source: woodpecker-ci/woodpecker server/forge/setup/setup.go @a4cb541b8
+    examples:
+      match:
+        - |
+          woodpecker-1  | forge not configured
+          woodpecker-1 exited with code 1
   - match: 'WOODPECKER_GITEA_URL must be set'
     class: setting-missing
     object: WOODPECKER_GITEA_URL
-    meaning: Gitea is chosen but its address is missing.
-    fix: Give the address of Gitea.
+    meaning: Gitea is enabled, but its URL is not set.
+    fix: Set WOODPECKER_GITEA_URL to the URL of Gitea.
     source: woodpecker-ci/woodpecker server/forge/setup/setup.go @a4cb541b8
+    examples:
+      match:
+        - |
+          woodpecker-1  | WOODPECKER_GITEA_URL must be set
+          woodpecker-1 exited with code 1
   - match: 'WOODPECKER_FORGEJO_URL must be set'
     class: setting-missing
     object: WOODPECKER_FORGEJO_URL
-    meaning: Forgejo is chosen but its address is missing.
-    fix: Give the address of Forgejo.
+    meaning: Forgejo is enabled, but its URL is not set.
+    fix: Set WOODPECKER_FORGEJO_URL to the URL of Forgejo.
     source: woodpecker-ci/woodpecker server/forge/setup/setup.go @a4cb541b8
+    examples:
+      match:
+        - |
+          woodpecker-1  | WOODPECKER_FORGEJO_URL must be set
+          woodpecker-1 exited with code 1
   - match: 'could not open datastore: {cause}'
     class: connection-refused
     object: WOODPECKER_DATABASE_DATASOURCE
     meaning: The database cannot be opened.
-    fix: Check driver and data source; for SQLite the folder must be a volume that the container's user may write.
+    fix: Check the database driver and data source. For SQLite, the directory must be a volume that the container's user can write to.
     source: woodpecker-ci/woodpecker cmd/server/setup.go @a4cb541b8
+    examples:
+      match:
+        - |
+          woodpecker-1  | could not open datastore: dial tcp 172.18.0.2:5432: connect: connection refused
+          woodpecker-1 exited with code 1
   - match: 'check sqlite file: {cause}'
     class: path-not-permitted
     object: /var/lib/woodpecker
-    meaning: The SQLite file cannot be reached.
-    fix: Give the mounted folder to uid 1000.
+    meaning: The SQLite file cannot be accessed.
+    fix: Make uid 1000 the owner of the mounted directory.
     source: woodpecker-ci/woodpecker cmd/server/setup.go @a4cb541b8; docker/Dockerfile.server.multiarch.rootless
+    examples:
+      match:
+        - |
+          woodpecker-1  | check sqlite file: open /var/lib/woodpecker/woodpecker.sqlite: permission denied
+          woodpecker-1 exited with code 1
   - match: "database driver '{driver}' not supported"
     class: setting-invalid
     object: WOODPECKER_DATABASE_DRIVER
-    meaning: Only sqlite3, mysql and postgres are known.
+    meaning: Only sqlite3, mysql and postgres are supported.
     fix: Correct the driver's name.
     source: woodpecker-ci/woodpecker cmd/server/setup.go @a4cb541b8
   - match: 'could not migrate datastore: {cause}'
     class: data-version
     meaning: The schema could not be brought up to date.
-    fix: Go through the major versions in order; restore the backup before the next try.
+    fix: Copy the current database, then restore the pre-upgrade backup; changes since the backup are lost. Upgrade through the major versions in order.
     source: woodpecker-ci/woodpecker cmd/server/setup.go @a4cb541b8
+    examples:
+      match:
+        - |
+          woodpecker-1  | could not migrate datastore: unsupported file format
+          woodpecker-1 exited with code 1
   - match: 'GRPC version mismatch'
     class: protocol-mismatch
     object: woodpecker-agent
-    meaning: Agent and server are of different versions.
+    meaning: The agent and the server run different versions.
     fix: Use the same tag for both images.
     source: woodpecker-ci/woodpecker cmd/agent/core/agent.go @a4cb541b8
   - match: 'selected backend engine {engine} is unavailable'
     class: path-not-permitted
     object: /var/run/docker.sock
-    meaning: The agent finds no Docker to run jobs with.
+    meaning: The agent cannot find a Docker daemon to run jobs on.
     fix: >-
       The docker backend needs the Docker API, so run the agent on a host of its own. Decide whether to mount
       /var/run/docker.sock: that gives the container control of the host, even with :ro.

@@ -10,13 +10,13 @@ rules:
   - match: 'Error establishing a database connection'
     class: connection-refused
     object: WORDPRESS_DB_HOST
-    meaning: WordPress does not reach its database, or the login is refused.
+    meaning: WordPress cannot reach its database, or the login is rejected.
     fix: Set WORDPRESS_DB_HOST to the name of the database service, and the same user and password on both sides.
     source: seen in public reports
   - match: 'Your PHP installation appears to be missing the MySQL extension which is required by WordPress.'
     class: module-missing
     object: mysqli
-    meaning: PHP has no MySQL driver, as in a self-built image from plain php.
+    meaning: PHP has no MySQL driver, for example in a custom image based on the plain php image.
     fix: Use the wordpress image or install mysqli in your own.
     source: WordPress/WordPress wp-includes/load.php @001ffe81fbec
   - match: 'Your server is running PHP version {php} but WordPress {wordpress} requires at least {needed}.'
@@ -28,9 +28,13 @@ rules:
   - match: 'Briefly unavailable for scheduled maintenance. Check back in a minute.'
     class: data-locked
     object: /var/www/html/.maintenance
-    meaning: An update of core or a plugin runs, or was cut off and left its marker.
-    fix: 'Wait ten minutes: WordPress ignores an older maintenance mark.'
+    meaning: A core or plugin update is running, or was interrupted and left its maintenance marker behind.
+    fix: 'Wait ten minutes: WordPress ignores a maintenance marker older than that.'
     source: WordPress/WordPress wp-includes/load.php @001ffe81fbec
+    examples:
+      match:
+        - |
+          wordpress-1  | Briefly unavailable for scheduled maintenance. Check back in a minute.
   - match: 'mysqli_real_connect(): (HY000/1045): Access denied for user'
     class: wrong-credentials
     object: WORDPRESS_DB_PASSWORD
@@ -46,7 +50,7 @@ rules:
   - match: 'php_network_getaddresses: getaddrinfo for {host} failed'
     class: name-not-resolved
     object: '{host}'
-    meaning: The database is not found under that name.
+    meaning: The database hostname cannot be resolved.
     fix: Set WORDPRESS_DB_HOST to the name of the database service on the same network.
     source: seen in public reports
   - match: 'is not empty! (copying anyhow)'
@@ -54,7 +58,7 @@ rules:
     meaning: The web folder has files but no index.php; check the mount only if your site is gone.
   - match: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name"
     role: noise
-    meaning: Apache has no ServerName; it serves all the same.
+    meaning: Apache has no ServerName, but it still handles requests.
   - match: 'WordPress not found in {} - copying now...'
     role: noise
     meaning: Normal first start with an empty volume.
@@ -66,7 +70,7 @@ rules:
     meaning: Your own theme or plugin folder is kept.
   - match: 'PHP Deprecated: '
     role: noise
-    meaning: A plugin or theme is old; it works.
+    meaning: A plugin or theme is outdated but still works.
   - match: 'PHP Notice: '
     role: noise
-    meaning: A plugin or theme is old; it works.
+    meaning: A plugin or theme is outdated but still works.

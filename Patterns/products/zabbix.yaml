@@ -9,13 +9,18 @@ rules:
   - match: 'does not match Zabbix database. Current database version'
     class: data-version
     object: dbversion
-    meaning: Server or web page and the database are of different versions.
-    fix: Use the same version for all Zabbix images; the server upgrades the database by itself, but never back.
+    meaning: The version of the server or web interface does not match that of the database.
+    fix: Use the same version for all Zabbix images. The server upgrades the database automatically, but never downgrades it.
     source: seen in public reports
+    examples:
+      match:
+        - |
+          zabbix-1  | The server does not match Zabbix database. Current database version (mandatory/optional): 07000000/07000000. Required mandatory version: 06000000.
+          zabbix-1 exited with code 1
   - match: 'table is empty (is this the Zabbix proxy database?)'
     class: database-not-prepared
     object: DB_SERVER_DBNAME
-    meaning: The first start was interrupted before the database was filled.
+    meaning: The first start was interrupted before the database was populated.
     fix: Check that the server points to its own database and not to that of a proxy, and that the first import of the schema has finished.
     source: seen in public reports
   - match: 'server is not available. Waiting {} seconds...'
@@ -32,4 +37,4 @@ rules:
     source: zabbix/zabbix-docker Dockerfiles/server-pgsql/alpine/docker-entrypoint.sh @66a0efd5
   - match: 'Impossible to enable SSL support for Nginx. Certificates are missed'
     role: noise
-    meaning: The page has no https of its own; fine behind a proxy.
+    meaning: The web interface does not serve HTTPS itself, which is fine behind a proxy.

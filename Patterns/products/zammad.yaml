@@ -11,8 +11,12 @@ rules:
     class: connection-refused
     object: ELASTICSEARCH_HOST
     meaning: Elasticsearch does not answer, so the set-up does not finish.
-    fix: Look at the log of elasticsearch, often memory or vm.max_map_count; or set ELASTICSEARCH_ENABLED=false.
+    fix: Check the elasticsearch log; the cause is often memory or vm.max_map_count. Alternatively, set ELASTICSEARCH_ENABLED=false.
     source: zammad/zammad bin/docker-entrypoint
+    examples:
+      match:
+        - |
+          zammad-1  | zammad-init waiting for elasticsearch server to be ready
   - match: 'waiting for init container to finish install or update...'
     class: not-ready-yet
     object: zammad-init
@@ -22,9 +26,9 @@ rules:
   - match: 'waiting for restore to finish...'
     class: not-ready-yet
     object: restore
-    meaning: The folder of a restore is not empty.
+    meaning: The restore folder is not empty.
     fix: 'Wait if you started a restore. Otherwise move the files out of the restore folder before the backup service starts: it replaces the database with them.'
     source: zammad/zammad bin/docker-entrypoint
   - match: 'Elasticsearch index does not exist yet, create it now'
     role: noise
-    meaning: The first start.
+    meaning: This is the first start.

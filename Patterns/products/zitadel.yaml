@@ -5,14 +5,23 @@ rules:
     class: setting-invalid
     object: '--masterkey'
     meaning: 'The master key has {length} characters instead of 32.'
-    fix: Give exactly 32 characters; for an existing database the key that it was made with.
+    fix: Use a key of exactly 32 characters. For an existing database, use the key that it was created with.
     source: zitadel/zitadel cmd/key
+    examples:
+      match:
+        - |
+          zitadel-1  | masterkey must be 32 bytes, but is 16
+          zitadel-1 exited with code 1
   - match: 'Instance not found. Make sure you got the domain right.'
     class: refused-by-policy
     object: ZITADEL_EXTERNALDOMAIN
-    meaning: It was asked under another name or port than the one that it was set up for.
-    fix: Open it under ZITADEL_EXTERNALDOMAIN; after a change of that value run the command setup again.
+    meaning: The request used a different hostname or port than the one ZITADEL was set up for.
+    fix: Open ZITADEL at the domain in ZITADEL_EXTERNALDOMAIN. If you change that value, run the setup command again.
     source: zitadel/zitadel-charts#544
+    examples:
+      match:
+        - |
+          zitadel-1  | Instance not found. Make sure you got the domain right.
   - match: 'Errors.Database.Connection.Failed Parent=({cause})'
     class: connection-refused
     object: ZITADEL_DATABASE_POSTGRES_HOST

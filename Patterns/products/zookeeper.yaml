@@ -20,28 +20,48 @@ rules:
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/ZooKeeperServerMain.java @53a78e36
   - match: 'No snapshot found, but there are log entries. Something is broken!'
     class: data-damaged
-    meaning: 'Logs are there without a snapshot: one of two volumes was lost, or the data is from 3.4 and never made a snapshot.'
-    fix: Mount /data and /datalog of the same server; for an upgrade from 3.4 set snapshot.trust.empty=true for one start.
+    meaning: 'There are transaction logs but no snapshot. Either one of the two volumes was lost, or the data comes from a 3.4 server that never wrote a snapshot.'
+    fix: Copy /data and /datalog first, and mount both from the same server. Only for an upgrade from 3.4, set snapshot.trust.empty=true for one start; if a snapshot was lost, this starts the server with incomplete data.
     versions: ">=3.5"
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence/FileTxnSnapLog.java @53a78e36
+    examples:
+      match:
+        - |
+          zookeeper-1  | No snapshot found, but there are log entries. Something is broken!
+          zookeeper-1 exited with code 1
   - match: 'Unable to load database on disk'
     class: data-damaged
     any-program: true
-    meaning: The stored tree cannot be read, usually after a full disk.
-    fix: 'Read the exception after this line: a wrong owner or a full disk gives it too. Copy /data and /datalog before you change anything; restore a backup if they are damaged.'
+    meaning: The stored data tree cannot be read, usually after the disk filled up.
+    fix: 'Read the exception after this line: wrong file ownership or a full disk also causes this error. Copy /data and /datalog before you change anything; if they are damaged, restore a backup, which loses later changes.'
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java @53a78e36
+    examples:
+      match:
+        - |
+          zookeeper-1  | Unable to load database on disk
+          zookeeper-1 exited with code 1
   - match: 'My id {} not in the peer list'
     class: setting-invalid
     object: myid
-    meaning: ZOO_MY_ID (or the myid file kept on the volume) has no server. line.
-    fix: Give the member an id that the list of servers has; the file /data/myid wins over the variable once it is there.
+    meaning: The id in ZOO_MY_ID (or in the myid file on the volume) has no matching "server." line.
+    fix: Give the member an id that is in the server list. Once /data/myid exists, it takes precedence over the variable.
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java @53a78e36
+    examples:
+      match:
+        - |
+          zookeeper-1  | My id 4 not in the peer list
+          zookeeper-1 exited with code 1
   - match: '{path}/myid file is missing'
     class: setting-missing
     object: myid
-    meaning: An ensemble is configured but this member has no number.
-    fix: Set ZOO_MY_ID or write the file.
+    meaning: An ensemble is configured, but this member has no id.
+    fix: Set ZOO_MY_ID or create the myid file.
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeerConfig.java @53a78e36
+    examples:
+      match:
+        - |
+          zookeeper-1  | /data/myid file is missing
+          zookeeper-1 exited with code 1
   - match: 'Cannot open channel to {id} at election address {address}'
     class: cluster-membership
     object: '{id}'
@@ -50,7 +70,7 @@ rules:
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumCnxManager.java @53a78e36
   - match: 'We got a connection request from a server with our own ID.'
     class: cluster-membership
-    meaning: Two members have the same number.
+    meaning: Two members have the same id.
     fix: Give each its own ZOO_MY_ID and its own volume.
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumCnxManager.java @53a78e36
   - match: 'Address unresolved: {host}:{port}'
@@ -82,7 +102,7 @@ rules:
     meaning: A port probe.
   - match: 'Len error. A message from {} with advertised length of {} is either a malformed message or too large to process'
     role: noise
-    meaning: Something spoke another protocol to the port.
+    meaning: A client connected to this port using a different protocol.
   - match: 'likely client has closed socket'
     role: noise
     meaning: A health check or client closed its connection.

@@ -47,6 +47,15 @@
 - name: verification/failed-request
   words: [Exception on, "Internal Server Error:", Error handling request]
 
+# Protection: the words of a setting that protects, of one that lifts a protection, and of a value that turns either off
+- name: changes/protections
+  words: [acl, aclfile, auth, authentication, authenticator, authorization, authtype, csrf, deny, hba, htpasswd, protected,
+    requirepass, secure, security, ssl, sslmode, tls]
+- name: changes/exemptions
+  words: [anonymous, insecure, noauth, trust]
+- name: changes/negations
+  words: ["0", disable, disabled, "false", "no", none, "off", skip]
+
 # SettingDangers, TextDangers, HiddenFailures, LastingChanges
 - name: proposals/ordinary-keys
   words: [command, cpus, depends_on, entrypoint, environment, expose, image, init, mem_limit, memswap_limit,

@@ -18,5 +18,5 @@ remedy:
   steps:
     - do: >-
         If {container/peer-not-as-set:service} is set up as a cluster or replica set, let it announce its service name.
-        Otherwise compare the name of the client's setting with the documentation of its program
+        Otherwise the client may not read the setting that holds the address: look up its exact name in the client's documentation
 source: 'see the sources of its signatures and checks'

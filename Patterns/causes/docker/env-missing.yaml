@@ -49,7 +49,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: "docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' {container} | cut -d= -f1"
-  why: "this command lists the names of the container's environment variables"
+  why: "this command lists the variables that the container has; look for the missing name"
 remedy:
   title: 'Set the variable'
   apply-fixes-of: [compose/variable-not-passed]
@@ -60,8 +60,8 @@ remedy:
       unless: [compose/env-file-missing, container/start-env-file-missing]
       set: {}
       otherwise:
-        - do: 'Set {found.variable} for {service}, under environment: or in the .env file that it comes from'
-        - do: 'Set the missing variable for {service}, under environment: or in the .env file that it comes from'
+        - do: 'Set {found.variable} for {service}, in its environment: section or env file'
+        - do: 'Set the missing variable for {service}, in its environment: section or env file'
     - do: 'Recreate {service}; a restart keeps the old environment'
       operation: recreate
 source: 'see the sources of its signatures and checks'

@@ -42,7 +42,7 @@ next-check:
 remedy:
   title: 'Remove the mount, or give the hidden folder its own volume'
   steps:
-    - do: 'If the image has the missing files, mount only the folders that you edit, or give the hidden folder its own volume. If it does not, add them to the mounted folder'
+    - do: 'If the image has the missing files, mount only the folders that you edit, or add a volume for the subfolder with those files, such as node_modules. If the image lacks them too, add them to the mounted folder'
     - do: 'Recreate {service}'
       operation: recreate
 source: 'see the sources of its signatures and checks'

@@ -26,7 +26,7 @@ requires:
   - elasticsearch/file-limit
 risk-when:
   - finding: compose/ulimit-nofile-low
-    explanation: 'the limit of open files is low'
+    explanation: '{compose/ulimit-nofile-low} may open only {compose/ulimit-nofile-low:limit} files and connections; raise ulimits.nofile in the compose file'
   - finding: check/open-files-used-up
     explanation: '{check/open-files-used-up} has {check/open-files-used-up:used} open files, and its limit is {check/open-files-used-up:limit}'
 leads-to:

@@ -91,7 +91,7 @@ remedy:
       why: before 1.38, a replica does not get the objects that it missed by itself
       command: '{cluster:fill} --yes'
       otherwise: []
-    - do: If nodes have not joined after a minute, restart all on new IP addresses
+    - do: If nodes have not joined after a minute, let logtriage restart them all with unused IP addresses
       when: [weaviate/disk/no-space]
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
@@ -115,7 +115,7 @@ remedy:
     - do: 'Raise the size of the volume, under driver_opts in the compose file'
       when: [compose/volume-size-small]
       unless: [weaviate/disk/no-space]
-    - do: 'Free space on the full disk, or enlarge it. This shows what Docker uses, and deletes nothing'
+    - do: 'Free space on the full disk, or enlarge it. If the service has a tmpfs, check its size limit first. This command shows what Docker stores on disk, and deletes nothing'
       command: 'docker system df'
       unless: [weaviate/disk/no-space, compose/volume-size-small]
     - do: 'Recreate the volume with its new size. This empties it, so answer y only if the backup above succeeded. Other containers with the volume must be removed first'

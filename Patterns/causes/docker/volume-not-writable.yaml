@@ -75,8 +75,8 @@ next-check:
 remedy:
   title: 'Give the process write access'
   danger: >-
-    Do not run chmod 777 on the folder: a database refuses a directory that other users can write
-    to.
+    Do not run chmod 777 on the folder: every user could then change the data, and some databases
+    refuse to start.
   apply-fixes-of: [compose/data-volume-read-only]
   steps:
     - do: 'Mount {mount-read-only} as writable, because the service stores its data there'
@@ -84,7 +84,7 @@ remedy:
       set: {'volumes.{mount-target}': '{mount-source}:{mount-target}'}
       otherwise: &other-folders
         - do: >-
-            Keep the root file system {read-only-root} read-only, and mount a volume at the folder in the error. For
+            Keep the root file system ({read-only-root}) read-only, and mount a volume at the folder in the error. For
             temporary files, a tmpfs is enough
         - do: >-
             Mount a writable volume at the folder in the error. If a read-only mount is already there, decide whether to

@@ -33,9 +33,10 @@ next-check:
   command: '{mariadb.sql} -e "select user, host from mysql.user"'
   why: 'this command lists the users and the hosts that they may log in from'
 remedy:
-  title: 'Correct the database credentials of the client'
+  title: 'Correct how the client logs in to the database'
   danger: >-
-    Do not delete the volume to apply a changed variable: you would lose the data.
+    The database reads MYSQL_USER and MYSQL_PASSWORD only at its first start. Do not delete its
+    volume to apply new values: you would lose the data.
   steps:
     - do: >-
         Give the client the user and password that the database has stored. To use a new password,

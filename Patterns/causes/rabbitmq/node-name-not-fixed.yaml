@@ -15,11 +15,11 @@ requires:
   - [rabbitmq/tables-timeout, rabbitmq/queue-missing]
 risk-when:
   - finding: container/node-name-changed
-    explanation: 'RabbitMQ got a new node name with its new container and does not see the queues from before; they are still on the volume'
+    explanation: 'RabbitMQ''s earlier queues are still on the volume, but hidden until you set hostname: to its old host name'
   - finding: compose/rabbitmq-hostname-unset
-    explanation: 'RabbitMQ gets another node name, and an empty data folder, when its container is recreated'
+    explanation: 'A recreated RabbitMQ starts with an empty data folder, unless you set hostname: to its current host name'
   - finding: rabbitmq/node-name-container-id
-    explanation: 'RabbitMQ gets another node name, and an empty data folder, when its container is recreated'
+    explanation: 'A recreated RabbitMQ starts with an empty data folder, unless you set hostname: to its current host name'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

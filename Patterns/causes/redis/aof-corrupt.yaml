@@ -19,9 +19,9 @@ next-check:
   command: '{redis.run:ls} -laR {redis.data-path}'
   why: 'this command shows the files that it loads'
 remedy:
-  title: 'Back up the files, then repair them with redis-check-aof'
+  title: 'Back up the files, then repair or replace the damaged one'
   danger: >-
-    The repair deletes everything after the damaged entry. Keep the backup file.
+    A repair deletes everything after the damaged entry, and an older snapshot lacks later changes. Keep the backup file.
   steps:
     - do: 'Stop Redis'
       operation: stop
@@ -33,9 +33,15 @@ remedy:
       check: 'ls -l {redis.service}-data.tar'
       expect: 'a file that is not empty'
     - do: 'Check where the damage is. Everything after it will be deleted'
+      when: [redis/aof-corrupt]
       command: "{redis.run:sh} -c 'for file in {redis.data-path}/appendonlydir/*.manifest {redis.data-path}/appendonly.aof; do [ ! -e \"$file\" ] || redis-check-aof \"$file\"; done'"
-    - do: 'Repair the data files'
+    - do: 'Repair the data files with redis-check-aof'
+      when: [redis/aof-corrupt]
       command: "{redis.run:sh} -c 'for file in {redis.data-path}/appendonlydir/*.manifest {redis.data-path}/appendonly.aof; do [ ! -e \"$file\" ] || yes | redis-check-aof --fix \"$file\"; done'"
+    - do: >-
+        Replace the damaged .rdb file with a good copy from an earlier backup or a replica. Redis cannot repair a
+        snapshot, but redis-check-rdb tests a copy
+      unless: [redis/aof-corrupt]
     - do: 'Start Redis'
       operation: start
       of: redis

@@ -9,6 +9,6 @@ risk-when:
   - finding: compose/weaviate/stop-grace-short
     explanation: >-
       Docker kills a node that is slow to stop (after 10 s by default), which can damage its index.
-      Set stop_grace_period to 1m in your compose file; the command below only prints that edit. Then run
-      `{weaviate.up}`, not docker compose up.
+      Set stop_grace_period to 1m in your compose file; the command below prints the diff. Deploy it
+      with `{weaviate.up}`, which unlike docker compose up keeps the nodes' IP addresses.
 source: live servers, 1.39.0

@@ -281,11 +281,14 @@ rules:
       match:
         - 'ValueError: unsupported pickle protocol: 5'
 
-  - match: 'NameError: name ''{name}'' is not defined'
+  - match:
+      - 'NameError: name ''{name}'' is not defined'
+      - ': name ''{name}'' is not defined'
     class: program-bug
     title: The code uses the undefined name {name}
     meaning: No import or assignment has defined this name when the line runs.
-    fix: Import or define {name} before the line in the traceback, or correct its spelling.
+    fix: Import or define {name} before it is used, or correct its spelling.
     examples:
       match:
         - 'NameError: name ''price'' is not defined'
+        - 'ERROR Cannot add up the cart: name ''price'' is not defined'

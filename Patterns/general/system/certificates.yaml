@@ -132,8 +132,8 @@ rules:
     title: An encryption key has the wrong length
     meaning: The key is empty, cut off, or in a different encoding than the program expects.
     fix: >-
-      If encrypted data exists, restore the complete original key. Otherwise generate one of the required size; Fernet
-      needs 32 random bytes in URL-safe base64.
+      If encrypted data exists, restore the complete original key. Otherwise generate one with the length and
+      encoding that the error or the program's documentation gives.
     examples:
       match:
         - 'ValueError: Fernet key must be 32 url-safe base64-encoded bytes.'

@@ -19,7 +19,7 @@ rules:
         - '{"action":"requests_total","api":"rest","class_name":"Docs","error":"unauthorized: invalid api key","level":"error","msg":"unexpected error","query_type":"objects","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/auth/authorizer-failed
-    title: The authorization settings of a node are refused
+    title: A node's authorization settings are invalid
     severity: error
     match:
       - 'cannot configure authorizer'
@@ -38,7 +38,7 @@ rules:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/auth/credentials-not-expected
-    title: A caller sends a key to a server without keys
+    title: A caller sent a key, but the server has no authentication configured
     severity: warning
     match:
       - 'no authentication scheme is configured (API Key or OIDC), but an ''Authorization'' header was provided'
@@ -73,7 +73,7 @@ rules:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/auth/survey-denied
-    title: A key may not see the state of the cluster
+    title: A key has no permission to read the cluster status
     severity: warning
     match: 'authorization denied'
     where:
@@ -109,7 +109,7 @@ rules:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/auth/key-refused
-    title: A caller gave a wrong key
+    title: A caller sent an invalid API key
     severity: warning
     match:
       - 'eaviate{}unauthorized: invalid api key'
@@ -134,7 +134,7 @@ rules:
         - '{"action":"requests_total","api":"rest","class_name":"Docs","error":"anonymous access not enabled. Please authenticate through one of the available methods: [API-keys]","level":"error","msg":"unexpected error","query_type":"objects","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/auth/keys-invalid
-    title: The key settings of a node are refused
+    title: A node's API key settings are invalid
     severity: error
     match: 'invalid apikey config: {reason:rest}'
     proves: The lists of keys and users do not match, and the process exited.

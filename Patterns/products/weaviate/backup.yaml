@@ -76,7 +76,7 @@ rules:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/backup/flush-failed
-    title: A backup could not write a memory table and the node exited
+    title: A backup could not flush a memtable and the node exited
     severity: error
     match: 'bucket backup memtable flush failed'
     proves: The process exited during a backup.
@@ -143,7 +143,7 @@ rules:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/backup/node-unknown
-    title: The backup to restore names a node that is not here
+    title: The backup to restore names a node that is not in this cluster
     severity: error
     match:
       - 'restore{}cannot resolve hostname for \"{node:host}\"'

@@ -65,7 +65,7 @@ rules:
         - 'INFO:     Application startup complete.'
 
   - id: weaviate/client/insert-all-failed
-    title: None of the objects of a client was stored
+    title: None of a client's objects were stored
     severity: warning
     match:
       - 'Every object failed during insertion'
@@ -81,7 +81,7 @@ rules:
         - 'INFO:     Application startup complete.'
 
   - id: weaviate/client/insert-some-failed
-    title: Some objects of a client were not stored
+    title: Some of a client's objects were not stored
     severity: warning
     match:
       - 'Failed to send {failed:int} objects in a batch of {objects:int}'
@@ -117,7 +117,7 @@ rules:
         - 'INFO:     Application startup complete.'
 
   - id: weaviate/client/query-failed
-    title: A query of a client failed
+    title: A client query failed
     severity: warning
     match:
       - 'Query call with protocol {protocol:word} failed with message: {reason:rest}'
@@ -167,7 +167,7 @@ rules:
         - 'INFO:     Application startup complete.'
 
   - id: weaviate/client/timeout
-    title: A request of a client to Weaviate timed out
+    title: A client request to Weaviate timed out
     severity: warning
     match:
       - 'The request to Weaviate timed out while awaiting a response'

@@ -47,7 +47,7 @@ rules:
         - '{"action":"memberlist_rejoin","level":"info","msg":"Successfully rejoined the memberlist cluster","node_count":2,"time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/gossip/configuration-invalid
-    title: The gossip settings of a node are refused
+    title: A node's gossip settings are invalid
     severity: error
     match: 'invalid cluster configuration: {reason:rest}'
     versions: '>=1.31.19'
@@ -624,7 +624,7 @@ rules:
       - match: 'No private IP address found, and explicit IP not provided'
         class: setting-invalid
         object: CLUSTER_ADVERTISE_ADDR
-        meaning: The container has no private address that it could tell the other nodes.
+        meaning: The container has no private address to advertise to the other nodes.
         fix: Set CLUSTER_ADVERTISE_ADDR to the address by which the others reach it.
         source: read in logs of Weaviate 1.19 to 1.32
     proves: The container has no address of a private range, and CLUSTER_ADVERTISE_ADDR is not set.

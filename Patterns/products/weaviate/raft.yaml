@@ -69,7 +69,7 @@ rules:
         - '{"level":"error","more":"consider upgrading to newer version","msg":"unknown command","time":"2026-01-02T03:04:05Z","type":300}'
 
   - id: weaviate/raft/apply-slow
-    title: Applying a RAFT command took long
+    title: Applying a RAFT command took a long time
     severity: warning
     match: 'raft apply held the apply loop for {time}; commands queued behind it are delayed'
     versions: '>=1.38.4'
@@ -821,7 +821,7 @@ rules:
     match:
       - match: 'failed to join cluster'
         role: noise
-        meaning: The first nodes to start try to join others that do not run yet, and try again.
+        meaning: The first nodes to start try to join peers that are not running yet, and then retry.
     where:
       action: '^bootstrap$'
       voter: '^false$'
@@ -1305,7 +1305,7 @@ rules:
     match:
       - match: 'no known peers, aborting election'
         role: noise
-        meaning: A node says so at its first start, before the others are known to it.
+        meaning: A node logs this at its first start, before it has discovered its peers.
     unless:
       - '"@module"'
       - '.raft: '
@@ -1397,7 +1397,7 @@ rules:
         - '{"level":"info","msg":"raft node constructed","raft_applied_index":0,"raft_last_index":0,"time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/raft/node-ready
-    title: A node has finished its RAFT start
+    title: A node has finished starting RAFT
     severity: info
     match:
       - 'node reporting ready, exiting bootstrap process'
@@ -1463,7 +1463,7 @@ rules:
         - '{"action":"raft","command":0,"level":"info","msg":"updating configuration","server-addr":"172.21.0.2:8300","server-id":"a","servers":"[[{Suffrage:Voter ID:a Address:172.21.0.2:8300}]]","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/raft/nonvoter-leaving
-    title: A non-voting node leaves the RAFT configuration at its stop
+    title: A non-voting node leaves the RAFT configuration at shutdown
     severity: info
     match:
       - 'removing this node from cluster prior to shutdown ...'

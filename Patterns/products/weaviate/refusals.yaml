@@ -45,7 +45,7 @@ rules:
         - 'ERROR the form was refused: ''id'' is a reserved property name'
 
   - id: weaviate/request/property-exists
-    title: A client adds a property that exists
+    title: A client adds a property that already exists
     severity: warning
     match:
       - 'already in use or provided multiple times'
@@ -59,7 +59,7 @@ rules:
         - 'ERROR the form was refused: class "Note":'
 
   - id: weaviate/request/setting-immutable
-    title: A client changes a fixed collection setting
+    title: A client tries to change an immutable collection setting
     severity: warning
     match:
       - 'is immutable: attempted change from'
@@ -75,7 +75,7 @@ rules:
         - 'ERROR the form was refused: distance is'
 
   - id: weaviate/request/schema-contradictory
-    title: Settings of a collection exclude each other
+    title: A collection has conflicting settings
     severity: warning
     match:
       - 'cannot have both shardingConfig and multiTenancyConfig'
@@ -109,7 +109,7 @@ rules:
         - 'ERROR the form was refused: property ''meta'':'
 
   - id: weaviate/request/object-exists
-    title: A client creates an object whose id exists
+    title: A client creates an object whose id already exists
     severity: warning
     match:
       - 'eaviate{}id ''{:uuid}'' already exists'
@@ -126,7 +126,7 @@ rules:
         - 'ERROR the form was refused: id ''0b7e1c52-3f6a-4d0e-9a41-5c2f8e7d6b10'' already exists'
 
   - id: weaviate/request/id-not-uuid
-    title: A client sends an id that is no UUID
+    title: A client sends an id that is not a UUID
     severity: warning
     match:
       - 'eaviate{}id in body must be of type uuid'
@@ -206,7 +206,7 @@ rules:
         - 'ERROR the form was refused: invalid search'
 
   - id: weaviate/request/query-contradictory
-    title: Arguments of a query exclude each other
+    title: A query has conflicting arguments
     severity: warning
     match:
       - 'which are conflicting, choose one instead'
@@ -222,7 +222,7 @@ rules:
         - 'ERROR the form was refused: where cannot'
 
   - id: weaviate/request/certainty-needs-cosine
-    title: A query asks for certainty without cosine
+    title: A query asks for certainty without cosine distance
     severity: warning
     match:
       - 'compute and return certainty when vector index is configured with'

@@ -17,7 +17,7 @@ rules:
         - '{"action":"async_replication","level":"info","msg":"hashtree successfully initialized","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/replication/async-panic
-    title: Asynchronous replication crashed for one step
+    title: A step of asynchronous replication crashed
     severity: error
     match:
       - 'recovered from panic in async replication worker'
@@ -617,7 +617,7 @@ rules:
         - '{"level":"error","msg":"\"172.21.0.3:7947\": status code: 503, error: 503 Node not ready","op":"broadcast","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/replication/peer-lacks-method
-    title: A peer does not know a request of this version
+    title: A peer does not support a request sent by this version
     severity: warning
     match:
       - '405 Method not Allowed'
@@ -739,7 +739,7 @@ rules:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/replication/replica-not-removed
-    title: A replica stays on the list after its node left
+    title: A replica is still listed after its node left
     severity: warning
     match: 'skipping replica removal after node departure: insufficient nodes to maintain replication factor'
     versions: '>=1.33.16'
@@ -753,7 +753,7 @@ rules:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/replication/schema-never-arrives
-    title: A node without any schema waits again and again for schema changes
+    title: A node with no schema repeatedly waits for schema changes
     severity: warning
     match: 'wait for update version'
     where:

@@ -1,7 +1,7 @@
 product: weaviate
 rules:
   - id: weaviate/request/backup-id-taken
-    title: A backup with this id exists
+    title: A backup with this id already exists
     severity: warning
     match:
       - 'eaviate{}backup {id:word} already exists at'
@@ -32,7 +32,7 @@ rules:
         - 'INFO backup id nightly'
 
   - id: weaviate/request/collection-exists
-    title: A client creates a collection that exists
+    title: A client creates a collection that already exists
     severity: warning
     match:
       - 'eaviate{}class name {collection:word} already exists'
@@ -79,7 +79,7 @@ rules:
         - 'ERROR Cannot query field "note" on type "Query".'
 
   - id: weaviate/request/db-users-off
-    title: A client manages users, and database users are not enabled
+    title: A client tries to manage users, but database users are not enabled
     severity: warning
     match:
       - 'db user management is not enabled'
@@ -334,7 +334,7 @@ rules:
         - 'ERROR Post "http://weaviate:8080/v1/objects": dial tcp: lookup weaviate: no such host'
 
   - id: weaviate/request/provider-path-unknown
-    title: A module's provider does not know the path or the model
+    title: A module's provider cannot find the path or the model
     severity: warning
     match:
       - 'connection to{} failed with status: 404'
@@ -368,7 +368,7 @@ rules:
         - 'ERROR update vector: connection to: OpenAI API failed with status: 429 error: slow down'
 
   - id: weaviate/request/provider-rate-limit
-    title: A module's provider limits the requests
+    title: A module's provider is rate-limiting requests
     severity: warning
     match:
       - 'connection to{} failed with status: 429'
@@ -475,7 +475,7 @@ rules:
         - 'INFO QUERY_CROSS_REFERENCE_DEPTH_LIMIT=5'
 
   - id: weaviate/request/replica-movement-off
-    title: A client moves or lists replicas, and replica movement is not enabled
+    title: A client tries to move or list replicas, but replica movement is not enabled
     severity: warning
     match:
       - '/v1/replication/{} 501 Not Implemented'
@@ -555,7 +555,7 @@ rules:
         - 'ERROR login: tenant not active: ''acme'''
 
   - id: weaviate/request/tenant-mismatch
-    title: A request and its collection disagree about tenants
+    title: A request does not match its collection's multi-tenancy setting
     severity: warning
     match:
       - 'has multi-tenancy enabled, but request was without tenant'

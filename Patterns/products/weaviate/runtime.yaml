@@ -1,7 +1,7 @@
 product: weaviate
 rules:
   - id: weaviate/runtime/cannot-allocate
-    title: The kernel refused memory
+    title: The kernel refused a memory allocation
     severity: error
     match: 'cannot allocate memory'
     services: [weaviate]
@@ -42,7 +42,7 @@ rules:
         - '{"level":"error","msg":"Recovered from panic: runtime error: index out of range [3] with length 3","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/runtime/http-panic
-    title: A request made a handler of Weaviate crash
+    title: A Weaviate request handler crashed
     severity: error
     match: 'http: panic serving {address}: {reason:rest}'
     services: [weaviate]
@@ -70,7 +70,7 @@ rules:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/runtime/memory-limit-malformed
-    title: GOMEMLIMIT cannot be read
+    title: GOMEMLIMIT cannot be parsed
     severity: error
     match: 'malformed GOMEMLIMIT'
     in: text
@@ -124,7 +124,7 @@ rules:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/runtime/stack
-    title: The stack of a caught panic
+    title: The stack trace of a recovered panic
     severity: neutral
     match: 'goroutine {n:int} [running]'
     where:

@@ -257,7 +257,7 @@ rules:
     match:
       - match: 'prop len tracker file {path} does not exist, creating new tracker'
         role: noise
-        meaning: A new shard makes its file.
+        meaning: A new shard is creating its property length file.
     identifies: true
     proves: The file was created for a new shard.
     proves-not: A fault.
@@ -288,7 +288,7 @@ rules:
         - '{"action":"update_shard_status","class":"Docs","level":"warning","msg":"shard status changed","prev":"READONLY","reason":"manually set by user","shard":"kq3Zp0aB1cDe","status":"READY","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/shard/load-refused
-    title: A shard did not load for a reason that is not in its files
+    title: A shard failed to load for a reason unrelated to its files
     severity: info
     match:
       - 'load shard{}can only be created'
@@ -356,7 +356,7 @@ rules:
         - '{"action":"update_shard_status","class":"Docs","level":"warning","msg":"shard status changed","prev":"READY","reason":"disk usage too high. Set to read-only at 91.00%, threshold set to 90.00%","shard":"a","status":"READONLY","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/shard/read-only-memory
-    title: A shard became read-only because memory is short
+    title: A shard became read-only because memory is low
     severity: error
     match: 'shard status changed'
     where:

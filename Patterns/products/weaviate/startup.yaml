@@ -1,7 +1,7 @@
 product: weaviate
 rules:
   - id: weaviate/startup/auth-keys-failed
-    title: A node could not set up its keys and exited
+    title: A node could not set up its API keys and exited
     severity: error
     match: 'apikey client could not start up'
     where:
@@ -393,7 +393,7 @@ rules:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/startup/deprecated-setting
-    title: A setting is deprecated or without effect
+    title: A setting is deprecated or has no effect
     severity: info
     match:
       - '{variable:word} is deprecated'
@@ -519,7 +519,7 @@ rules:
         - '{"action":"grpc_startup","level":"fatal","msg":"failed to start grpc server: listen tcp :50051: bind: address already in use","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/startup/grpc-stop-timeout
-    title: Open gRPC streams were cut when a node stopped
+    title: Open gRPC streams were interrupted when a node stopped
     severity: info
     match: 'grpc graceful stop timed out, forcing stop'
     proves: Clients kept streams open for longer than the node waits.
@@ -925,7 +925,7 @@ rules:
         - '{"action":"startup","level":"info","msg":"initialized schema","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/startup/schema-repo-locked
-    title: Another process holds the schema store
+    title: Another process has locked the schema store
     severity: error
     match:
       - 'schema.db": timeout'
@@ -1063,7 +1063,7 @@ rules:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/startup/shutdown-failed
-    title: A part of a node did not stop cleanly
+    title: A component of a node did not stop cleanly
     severity: warning
     match: 'failed to gracefully shutdown'
     where:
@@ -1093,7 +1093,7 @@ rules:
         - '{"level":"info","msg":"shutting down raft sub-system ...","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/startup/stop-incomplete
-    title: A side service did not stop cleanly
+    title: An auxiliary service did not stop cleanly
     severity: neutral
     match:
       - 'failed to stop telemetry'

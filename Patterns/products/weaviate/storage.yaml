@@ -255,7 +255,7 @@ rules:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/storage/flush-failed
-    title: Writing a memory table failed
+    title: Flushing a memtable failed
     severity: error
     match: 'flush and switch failed'
     proves: Newly written data is in memory and in the log only.
@@ -627,7 +627,7 @@ rules:
         - '{"action":"hnsw_load_commit_log_corruption","level":"error","msg":"write-ahead-log ended abruptly, some elements may not have been recovered","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/storage/segment-metadata-unreadable
-    title: A side file of a segment could not be read
+    title: An auxiliary file of a segment could not be read
     severity: info
     match:
       - 'failed to read .cna file'
@@ -643,7 +643,7 @@ rules:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/storage/segment-of-shard
-    title: A shard does not open because a segment file of it is damaged
+    title: A shard cannot be opened because one of its segment files is damaged
     severity: error
     match: 'init shard "{index:word}": create {bucket}init segment {path:path}: '
     unless:
@@ -756,7 +756,7 @@ rules:
         - '{"error":"x","level":"error","msg":"tombstone cleanup errord","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/storage/multi-vector-skipped
-    title: The start skipped entries of a multi-vector index
+    title: Entries of a multi-vector index were skipped at startup
     severity: info
     match: 'skipping node with invalid doc mapping data'
     where:
@@ -882,7 +882,7 @@ rules:
         - '{"action":"hnsw_load_commit_log_corruption","level":"error","msg":"write-ahead-log ended abruptly, some elements may not have been recovered","path":"/var/lib/weaviate/a","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/storage/vector-log-cut
-    title: A kill cut off the log of a vector index
+    title: A killed process left a vector index log incomplete
     severity: info
     match:
       - 'write-ahead-log ended abruptly'

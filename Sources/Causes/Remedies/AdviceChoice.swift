@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Diagnosis
 import Findings
 import Health
@@ -103,7 +104,8 @@ struct AdviceChoice {
       steps.append(step)
     }
     if let product = rule.unidentifiedProduct {
-      steps[0].task = "If this message comes from \(product): \(steps[0].task)"
+      let title = ImageCatalog.builtIn.products.first { known in known.name == product }?.title
+      steps[0].task = "If this message comes from \(title ?? product): \(steps[0].task)"
     }
     return steps
   }

@@ -40,8 +40,8 @@ struct OperationTable {
       let paths = own.compactMap(Self.filledPath).distinct().joined(separator: ", ")
       guard !paths.isEmpty else { return [] }
       let text =
-        "This changes the owner or mode of all files in \(paths) of \(name). Other programs may "
-        + "lose access to them, and fix --undo cannot restore that."
+        "The fix changes the owner or permissions of \(paths) in \(name), including any files "
+        + "inside. Other programs may lose access, and logtriage cannot undo this."
       return [Concern(text)]
     case .run:
       if operation.reloads { return [] }

@@ -62,7 +62,7 @@ struct Workaround {
     remedy.effect.isWorkaround = true
     remedy.effect.add(
       RemedyEffect.Concern(
-        "This workaround hides the underlying change. Use it only if that change is intended.")
+        "The workaround may hide a bug, so use it only if you know why it is now needed.")
     )
   }
 }

@@ -9,7 +9,9 @@ enum ForwardedHeaderEditor: Editor {
       let line = fault.text.lines(of: place.source).first(where: { $0.number == place.line }),
       let edited = line.replacing(wrong, with: right)
     else { return nil }
-    let trust = "The application then trusts this header as each client of the proxy sends it."
+    let trust =
+      "After this fix, the application gets the header as the client sent it. Make sure that it "
+      + "accepts only your own host names."
     return Proposal(
       kind: .changesTarget(trust), action: "Forward \(right) in place of \(wrong)",
       note: finding.title, files: fault.text.files(with: [edited]))

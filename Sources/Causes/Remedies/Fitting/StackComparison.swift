@@ -141,8 +141,8 @@ struct StackComparison {
       namedPeer ?? scope.found["address"]?.first.map { address in "the server at \(address)" }
     return check(
       "docker ps --all",
-      "this command shows whether \(server ?? "the server") is down, started after the error, or has another port"
-    )
+      "this command shows whether \(server ?? "the server that \(name) connects to") is down, "
+        + "started after the error, or has another port")
   }
 
   private var ofUnknownHost: Outcome? {

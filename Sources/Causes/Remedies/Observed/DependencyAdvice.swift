@@ -7,7 +7,8 @@ package struct DependencyAdvice {
   /// A place is the line of a manifest that lists the module's package.
   package enum Fault: Equatable {
     case ownModule(folder: String, searchPath: String)
-    case notListed(in: String)
+    /// Unless the build or the start installs the manifest, a new line in it changes nothing.
+    case notListed(in: String, isInstalled: Bool)
     case notInstalled(manifest: String)
     case forDevelopment(place: String)
     case oldImage(place: String)
@@ -69,9 +70,10 @@ package struct DependencyAdvice {
       title = "The program does not find the project's own module \(module)"
       task =
         "Import \(module) by its full name, or add the container's path of ./\(folder) to \(searchPath)"
-    case .notListed(let manifest):
+    case .notListed(let manifest, let isInstalled):
       title = "The package of \(module) is not in \(manifest)"
-      task = "Add it to \(manifest)"
+      let install = isInstalled ? "" : ", and install that file in a Dockerfile of \(name)"
+      task = "Add it to \(manifest)\(install)"
     case .notInstalled(let manifest):
       title = "No build installs \(manifest), which asks for \(module)"
       task = "Copy and install \(manifest) in a Dockerfile of \(name)"

@@ -189,6 +189,13 @@ package struct ProjectAdvice {
 
   package func check(changeOf place: String) -> Remedy { Remedy("Check the change of \(place)") }
 
+  /// For a change that turns on a login, TLS or an access rule.
+  package func adaptClients(of service: String, to place: String) -> Remedy {
+    Remedy(
+      "Check that \(service) and the services that it talks to have the credentials or certificates that \(place) now requires"
+    )
+  }
+
   package func restart(_ service: String, toRead file: String, mayHaveWritten: Bool) -> Remedy {
     Remedy(
       [stack.restarting(service, "Restart \(service); a reload reads the old file")],

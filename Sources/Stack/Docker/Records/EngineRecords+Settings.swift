@@ -110,7 +110,7 @@ extension EngineRecords {
       for service in services {
         let mount = users.first { $0.service == service }?.mount.destination ?? ""
         let others = services.filter { $0 != service }.joined(separator: ", ")
-        let text = "\(identity) at \(mount), also in \(others)"
+        let text = "\(service) mounts \(identity) at \(mount), and shares it with \(others)"
         list.append(
           Finding(
             id: id, kind: .container, severity: hasSameTarget ? .warning : .neutral,

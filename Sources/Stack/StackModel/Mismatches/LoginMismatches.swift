@@ -182,6 +182,7 @@ struct LoginMismatches {
     // A separate user is meant to have fewer rights, so it never gets the owner's login.
     result.corrections = []
     guard isSeparate else { return result }
+    result.statement = "the user \(wrong.text) is missing or has another password"
     result.note =
       "\(server.name) is set up without the user \(wrong.text). Create it, or check its password if it exists"
     // The user may have been created by hand; once the client has run, its log decides.

@@ -42,8 +42,12 @@ struct SecretMismatches {
     let lacking = demanded.filter { secret in
       !stack.settings(of: service.name).contains { $0.text.contains(secret.text) }
     }
-    let unmatched = own.filter { secret in !demanded.contains { $0.text == secret.text } }
+    let unmatched = own.filter { secret in
+      !demanded.contains { $0.text == secret.text } && !isAccepted(secret, besides: server)
+    }
     guard !lacking.isEmpty else { return nil }
+    // A client that has one secret of the server does not need those of its other clients.
+    let hasOwnSecret = lacking.count < demanded.count
     let others = stack.clients(of: server).flatMap { stack.settings(of: $0.name) }
     func likeness(_ wrong: Setting, _ right: Setting) -> Int {
       // Names that differ belong together if another client has the secret under this name, or
@@ -52,7 +56,9 @@ struct SecretMismatches {
         others.contains { $0.name == wrong.name && $0.text == right.text }
         || !connection.family.isEmpty && wrong.words.starts(with: connection.family)
           && right.words.contains("ALLOWED") && !right.text.contains(",")
-      return Set(wrong.words).intersection(right.words).count + (isPair ? 1 : 0)
+      let common = Set(wrong.words).intersection(right.words).count
+      guard !hasOwnSecret || isPair || wrong.name == right.name else { return 0 }
+      return common + (isPair ? 1 : 0)
     }
     let pairs = unmatched.flatMap { wrong in
       lacking.map { (wrong: wrong, right: $0, likeness: likeness(wrong, $0)) }
@@ -76,6 +82,15 @@ struct SecretMismatches {
       connection: connection,
       server: server.name, source: right.evidence,
       corrections: [SettingMismatch.Correction(wrong.value, like: right.value, isInURL: false)])
+  }
+
+  /// Whether another server of the service has a secret, which is then meant for that server.
+  private func isAccepted(_ secret: Setting, besides server: ComposeService) -> Bool {
+    let servers = stack.connections(of: service).compactMap(stack.server)
+    return servers.contains { other in
+      other.name != server.name && other.name != service.name
+        && stack.settings(of: other.name).contains { setting in setting.text.contains(secret.text) }
+    }
   }
 
   /// The variable that a client of the same image lacks.

@@ -32,7 +32,7 @@ struct ClusterPlan {
       base.products["weaviate"]?.contains { VersionRange("<1.38")?.contains($0) == true } ?? false
     if isOff, calls.contains(where: { $0.verb == .fill && !$0.arguments.contains("--read") }) {
       remedy.title +=
-        ". If a collection's replicas differ, this enables its background sync (async replication), which stays on"
+        ". If the replicas of a collection hold different data, the repair also turns on async replication, which keeps them in sync, and leaves it on"
     }
     return remedy
   }

@@ -158,7 +158,7 @@ struct LastingDamage {
     guard newer != nil || isLogged else { return nil }
     var result = finding(
       "weaviate/older-version-runs", .error,
-      "It still has \(container.image), which is older than its data", service)
+      "The image is still \(container.image), which is older than the data", service)
     if let newer, seen("container/image-downgraded", service) == nil {
       result.fixes = [SettingChange(service: service, path: "image", value: newer)]
     }

@@ -7,3 +7,7 @@
   status: 0
   output:
     lacks: Import or define total
+- run: logtriage ./last-request.log --width 200
+  status: 1
+  output:
+    has: Import or define total

@@ -16,6 +16,29 @@ extension CheckCase {
     CheckCase(
       rule: "shared-secret-differs", fires: agent(token: "other-22222"),
       isSilent: agent(token: "first-11111"), fixes: ["agent.environment.API_TOKEN=first-11111"]),
+    // The agent has a secret of the hub, whose other one is for another client.
+    CheckCase(
+      rule: "shared-secret-differs", fires: agent(token: "other-22222"),
+      isSilent: """
+        services:
+          hub: {image: hub, environment: {AGENT_PASSWORD: first-11111, JOB_PASSWORD: other-22222}}
+          agent:
+            image: agent
+            environment:
+              {HUB_URL: 'http://hub:80', HUB_PASSWORD: first-11111, MAIL_PASSWORD: third-33333}
+        """, fixes: ["agent.environment.API_TOKEN=first-11111"]),
+    // The agent's token is that of its other server.
+    CheckCase(
+      rule: "shared-secret-differs", fires: agent(token: "other-22222"),
+      isSilent: """
+        services:
+          hub: {image: hub, environment: {ADMIN_TOKEN: first-11111}}
+          mail: {image: mail, environment: {MAIL_TOKEN: other-22222}}
+          agent:
+            image: agent
+            environment:
+              {HUB_URL: 'http://hub:80', MAIL_URL: 'http://mail', MAIL_TOKEN: other-22222}
+        """, fixes: ["agent.environment.API_TOKEN=first-11111"]),
   ]
 
   private static func prometheus(at path: String) -> String {
