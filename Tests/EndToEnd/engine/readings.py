@@ -72,7 +72,7 @@ def follow(project: Project, options: str, cause: str) -> None:
     project.run(f"$LT {options} | grep {cause}", timeout=90)
     project.run(f"$LT collect {options} -o ../bundle.tar.gz")
     project.run(f"tar xzOf ../bundle.tar.gz | grep {LITERAL}", status=1)
-    assert "Readings" in project.run("$LT ../bundle.tar.gz --format markdown", status=1)
+    assert "Resource usage" in project.run("$LT ../bundle.tar.gz --format markdown", status=1)
     project.run(f"$LT fix {options} --apply --yes || true")
     for source in ("../bundle.tar.gz", options):
         report = json.loads(project.run(f"$LT {source} --format json 2> /dev/null", status=1))

@@ -70,7 +70,7 @@ def cut() -> None:
         for start, options, note in ("", "", None), ("", "--tail 2", "--tail"), ("--force-recreate", "", "Recreating"):
             project.run(f"docker compose up -d {start}")
             await_probes(project, 3)
-            output = project.run(f"$LT watch --for 8s {options} 2>&1 || true")
+            output = project.run(f"$LT watch -f compose.yaml --for 8s {options} 2>&1 || true")
             assert note in output if note else "real counts" not in output, output
 
 

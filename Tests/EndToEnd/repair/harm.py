@@ -341,7 +341,7 @@ def workaround() -> None:
         await_fix(project)
         refused(project, "Find out why POST /upload needs more than before")
         said = project.run(f"echo y | timeout 400 {TERMINAL} $LT fix --apply")
-        assert "WORKED AROUND" in said and said.count("This workaround hides") == 1, said
+        assert "WORKED AROUND" in said and said.count("The workaround may hide") == 1, said
 
 
 def replicas() -> None:

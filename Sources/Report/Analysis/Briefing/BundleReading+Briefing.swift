@@ -33,7 +33,7 @@ extension BundleReading {
     outcome.report.notes.removeAll { [unusedProjectNote] note in note == unusedProjectNote }
     return
       "The prompt includes files from \(local.sourceRoot ?? local.folder), although nothing shows "
-      + "that the log comes from there (off: --no-project)."
+      + "that the log comes from there (disable with --no-project)."
   }
 
   /// One file that the source policy allows, as a briefing of all its lines.

@@ -18,13 +18,13 @@ extension BundleReading {
     defer { searchedProject = search.listedProject }
     if let doubt, let name = intake.project?.folder.lastPathPart {
       guard search.showsProject else {
-        let note = "The files of project \(name) were not used: \(doubt)."
+        let note = "The files of the project in the folder \(name)/ were not used: \(doubt)."
         unusedProjectNote = note
         return outcome.report.notes.append(note)
       }
       project = intake.project
       outcome.report.notes.append(
-        "Used the sources of project \(name) too (disable with --no-project).")
+        "Used the source code in the folder \(name)/ too (disable with --no-project).")
     }
     if let error = search.errors.first, error.failedStep != nil {
       return addPlaces(ofFailedStep: error, search)

@@ -29,9 +29,13 @@ struct IncidentEndings {
     }) {
       return "logtriage fix: \(repair.text)"
     }
+    // The lines that a pipe has kept may show a later end than the report that stored the ending.
+    let ends = [incident.until, incident.isPeriodExact ? nil : incident.sighting?.last]
     return own.first { ending in
       !ending.isRepair
-        && abs(incident.until?.seconds(since: ending.time) ?? .infinity) <= Sighting.tolerance
+        && ends.contains { end in
+          abs(end?.seconds(since: ending.time) ?? .infinity) <= Sighting.tolerance
+        }
     }?.text
   }
 

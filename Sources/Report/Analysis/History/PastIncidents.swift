@@ -156,6 +156,19 @@ extension Incident {
         root = seen.service
       }
     }
+    if known.fact == nil, let change = known.change, isUnexplained(after: change) {
+      cause.text = "\(root) began to fail right after a change to \(change.place)"
+      cause.isTitle = false
+    }
     sighting = known
+  }
+
+  /// Whether the logs show no reason, and its service was changed just before and has failed since.
+  private func isUnexplained(after change: RecentChange) -> Bool {
+    guard basis == .unknown, outage?.isOfWaiting == false, change.service == root,
+      change.isCleared != true, change.isFormerInDoubt != true, change.matchesError != true,
+      let delay = since?.seconds(since: change.time)
+    else { return false }
+    return (0...HealthPolicy.repairDelay).contains(delay)
   }
 }

@@ -105,7 +105,7 @@ struct RecentActivity {
   /// `, 3 failed; the last 6 to POST /login got 403`.
   private func outcome(_ counts: IntervalCounts.Counts, _ activity: Activity) -> String {
     let failed = counts.failed > 0 ? "\(Phrase.number(counts.failed)) failed" : "none failed"
-    let refused = counts.refused > 0 ? ", \(Phrase.number(counts.refused)) refused" : ""
+    let refused = counts.refused > 0 ? ", \(Phrase.number(counts.refused)) rejected (4xx)" : ""
     return refusal(in: activity).map { (counts.failed > 0 ? ", " + failed : "") + "; " + $0 }
       ?? ", \(failed)\(refused)"
   }

@@ -16,8 +16,8 @@ extension TriageConclusion {
     let site = stack.evidence.site
     report.folder = site.hasFiles ? stack.workspace?.folder : nil
     if let workspace = stack.workspace, workspace.isOfSavedLog == true {
-      let name = stack.project?.name?.value ?? workspace.folder.lastPathPart ?? ""
-      report.notes.append("Used the files of project \(name) too (disable with --no-project).")
+      let name = workspace.folder.lastPathPart ?? ""
+      report.notes.append("Used the files in the folder \(name)/ too (disable with --no-project).")
     }
     guard report.assessment.isBroken || !site.deniedFiles.isEmpty else { return }
     var sentences: [String] = []

@@ -11,11 +11,14 @@ struct QuotedErrors {
   private let diagnosis: StackDiagnosis
   /// By service.
   private let errors: [String: [ErrorList.Entry]]
+  private let knownErrors: [String?: [Finding]]
 
   init(_ assessed: AssessedFindings, _ diagnosis: StackDiagnosis, _ list: ErrorList) {
     self.assessed = assessed
     self.diagnosis = diagnosis
     errors = Dictionary(grouping: list.entries, by: \.service)
+    knownErrors = Dictionary(
+      grouping: assessed.all.all.filter { finding in finding.severity == .error }, by: \.service)
   }
 
   /// The decisive lines in the order of the incidents; the first line of each incident is quoted.
@@ -32,13 +35,26 @@ struct QuotedErrors {
       }
       var own = withProof(
         of: cause, names.compactMap { name in remaining.removeValue(forKey: name) })
-      if let first = own.first, cause?.isLastResort ?? true {
+      if let cause, isProvenWithout(own, cause) { continue }
+      if let first = own.first, let cause, !cause.isLastResort {
+        own[0] = withInnerError(first, proving: cause)
+      } else if let first = own.first {
         own[0] = withMainError(first, isClassified: cause != nil)
+      }
+      if cause == nil, !own.contains(where: { line in line.service == incident.root }),
+        assessed.health.services[incident.root]?.status.basis != .inOutage,
+        let error = firstError(of: incident.root)
+      {
+        own.insert(error, at: 0)
       }
       lines += own.map { line in Self.dated(line, within: incident) }
     }
     let unplaced = diagnosis.causes.prefix(1).first { cause in cause.incident == nil }
     lines += withProof(of: unplaced, remaining.keys.sorted().compactMap { name in remaining[name] })
+    if lines.isEmpty, diagnosis.incidents.isEmpty, unplaced?.confidence ?? .possible == .possible {
+      let suspects = diagnosis.services.filter { service in service.state == .suspect }
+      lines += suspects.map(\.name).compactMap(firstError).prefix(1)
+    }
     return lines.map(finished)
   }
 
@@ -117,7 +133,48 @@ struct QuotedErrors {
     return result
   }
 
+  /// A known error of a service, or else any that is not routine, where no symptom has a line.
+  private func firstError(of service: String) -> DecisiveLine? {
+    let known = knownErrors[service] ?? []
+    let unknown = errors[service, default: []].filter { entry in
+      !entry.isWarning && !entry.isBackground && entry.status != .startup
+    }
+    let logged: [Evidence] = known.filter { finding in finding.kind == .log }.flatMap(\.samples)
+    let ofEngine = known.filter { finding in finding.kind == .container }.flatMap(\.samples)
+    let first = (logged + unknown.map(\.sample) + ofEngine).first { line in !line.text.isEmpty }
+    return first.map { line in DecisiveLine(service: service, evidence: line) }
+  }
+
   // MARK: With a cause
+
+  /// Whether the engine or an API proves a cause in a running service, and no line is about it.
+  private func isProvenWithout(_ lines: [DecisiveLine], _ cause: FoundCause) -> Bool {
+    let findings = support(of: cause)
+    let cited = Set(findings.flatMap(\.samples).map(\.location))
+    let isRelated = lines.contains { line in
+      cause.isShown(by: line) || cited.contains(line.evidence.location) || line.follows != nil
+        || assessed.health.services[line.service]?.isDown == true
+        || cause.confidence < .confirmed && line.failureClass != nil
+    }
+    return !isRelated && findings.contains { finding in [.api, .container].contains(finding.kind) }
+  }
+
+  /// Replaces a wrapper such as `configuration error` by its inner exception, if the cause cites that.
+  private func withInnerError(_ line: DecisiveLine, proving cause: FoundCause) -> DecisiveLine {
+    let cited = support(of: cause).flatMap(\.samples).map(\.text)
+    guard let group = errors[line.service]?.stating(line.evidence), group.error.type != nil,
+      !line.evidence.text.contains(group.error.message),
+      cited.contains(where: { text in text.contains(group.error.message) }),
+      !cited.contains(where: { text in text.contains(line.evidence.text) })
+    else { return line }
+    var inner = line
+    inner.evidence = group.sample
+    return inner
+  }
+
+  private func support(of cause: FoundCause) -> [Finding] {
+    cause.supporting.flatMap { id in assessed.all.all(id) }
+  }
 
   /// Prefers the line that proves a cause to a connection error or an unclassified line.
   private func withProof(of cause: FoundCause?, _ lines: [DecisiveLine]) -> [DecisiveLine] {
@@ -130,32 +187,59 @@ struct QuotedErrors {
     let isVague = first.failureClass.map { known in known.isAboutPeer || known == .clusterMembership
     }
     let isOtherError =
-      !isDown && (first.failureClass == nil || first.failureClass != cause.failureClass)
+      isDown
+      ? isSideEffect(first, of: cause, provenBy: proof)
+      : first.failureClass == nil || first.failureClass != cause.failureClass
     guard isVague == true || isOtherError,
-      !isDown || services[proof.service]?.status.state != .blocked,
-      !lines.contains(where: { line in line.evidence.location == proof.evidence.location })
+      !isDown || services[proof.service]?.status.state != .blocked
     else { return lines }
+    if let known = lines.first(where: { line in line.evidence.location == proof.evidence.location })
+    {
+      let isAboutFirst = cause.subjects.contains(.service(first.service))
+      return isAboutFirst ? lines : [known] + lines.filter { line in line != known }
+    }
     let replaced = lines.filter { line in line.service == proof.service }
     proof.also = replaced.map(\.evidence)
     proof.places = replaced.flatMap(\.places).filter(\.isWrong)
     return [proof] + lines.filter { line in line.service != proof.service }
   }
 
-  /// The strongest warning or error in one service's log that supports a cause.
+  /// Whether a crashed service logged a line of another class, and then the error of a confirmed cause.
+  private func isSideEffect(
+    _ line: DecisiveLine, of cause: FoundCause, provenBy proof: DecisiveLine
+  )
+    -> Bool
+  {
+    let cited = support(of: cause).flatMap(\.samples).map(\.text)
+    let message = errors[line.service]?.stating(line.evidence)?.error.message ?? line.evidence.text
+    return cause.confidence == .confirmed && proof.service == line.service
+      && proof.evidence.line ?? 0 > line.evidence.line ?? 0
+      && line.failureClass != nil && !cause.isShown(by: line)
+      && !cited.contains { text in text.contains(message) || text.contains(line.evidence.text) }
+  }
+
+  /// The strongest warning or error that supports a cause, preferably one of a single log.
   private func proof(of cause: FoundCause) -> DecisiveLine? {
-    let findings: [Finding] = cause.supporting.flatMap { id in assessed.all.all(id) }
-    let finding = findings.first { finding in
-      guard finding.kind == .log, finding.severity >= .warning, let subject = finding.subject else {
-        return false
-      }
-      let sources = Set(finding.samples.map(\.source))
-      return sources.count == 1 && cause.subjects.contains(subject)
-        && !assessed.ended.contains(finding)
+    let logged = support(of: cause).filter { finding in
+      finding.kind == .log && finding.severity >= .warning && !assessed.ended.contains(finding)
     }
-    guard let service = finding?.subject?.name, let sample = finding?.samples.last else {
-      return nil
+    let ofOneLog = logged.first { finding in
+      Set(finding.samples.map(\.source)).count == 1
+        && finding.subject.map(cause.subjects.contains) == true
     }
+    guard let sample = ofOneLog?.samples.last ?? logged.first?.samples.first,
+      let service = ofOneLog?.subject?.name ?? writer(of: sample, among: cause.subjects)
+    else { return nil }
     return DecisiveLine(service: service, evidence: sample, failureClass: cause.failureClass)
+  }
+
+  /// Nil if several services share the log of the line.
+  private func writer(of line: Evidence, among subjects: [Subject]) -> String? {
+    let writers = assessed.timelines.timelines.filter { timeline in
+      timeline.activity.lines.tail.first?.source == line.source
+    }
+    return writers.count == 1 && subjects.contains(.service(writers[0].name))
+      ? writers[0].name : nil
   }
 }
 

@@ -85,7 +85,7 @@ struct Answer {
     let verb = unjudged.count == 1 ? "works" : "work"
     let gaps =
       unjudged.isEmpty || assessment.services.count == 1
-      ? [] : ["cannot tell whether \(Phrase.list(unjudged, max: 5)) \(verb)"]
+      ? [] : ["The logs do not show whether \(Phrase.list(unjudged, max: 5)) \(verb)."]
     let notes = (unsettled + background.working + gaps + background.unjudged)
       .map { Remark(label: .note, text: $0) }
     let changed = report.changes.prefix(1).map { change in

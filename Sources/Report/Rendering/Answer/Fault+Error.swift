@@ -133,7 +133,8 @@ extension Fault.Quote {
         ?? (line == evidence.text ? nil : line.ranges(of: reason).last)
     else { return }
     let rest = line[range.upperBound...].drop { character in " ,;:.\"".contains(character) }
-    isInHeadline = !rest.contains(where: \.isLetter)
+    let isTraceHeader = rest.hasSuffix("Traceback (most recent call last):")
+    isInHeadline = isTraceHeader || !rest.contains(where: \.isLetter)
     if !isInHeadline { details = String(rest) }
   }
 }

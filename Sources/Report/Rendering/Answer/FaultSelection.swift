@@ -10,7 +10,7 @@ struct FaultSelection {
   /// By service, since a bundle may have thousands of incidents.
   private let statuses: [String: ServiceStatus]
   private let decisive: [String: [DecisiveLine]]
-  private let errors: [String?: [Finding]]
+  private let roots: Set<String>
   private let listed: [String: [ErrorList.Entry]]
   private var assessment: Assessment { report.assessment }
 
@@ -19,9 +19,8 @@ struct FaultSelection {
     groups = report.groups.byID
     statuses = Dictionary(report.assessment.services.map { ($0.name, $0) }) { first, _ in first }
     decisive = Dictionary(grouping: report.decisive, by: \.service)
+    roots = Set(report.assessment.incidents.map(\.root))
     listed = Dictionary(grouping: report.errors.entries, by: \.service)
-    errors = Dictionary(
-      grouping: report.findings.filter { $0.severity == .error }, by: \.subject?.name)
   }
 
   /// One fault for each accepted cause and for each incident without one, in the incidents' order.
@@ -197,43 +196,42 @@ struct FaultSelection {
     return "\(name): \(isConfirmed ? "" : "probably ")\(Prose.continuing(cause.title))"
   }
 
-  /// The engine's message where that is the strongest evidence, the decisive line, and one more.
+  /// The error that the analysis has chosen, with the engine's message and one supporting line.
   private func quotes(
     for cause: FoundCause, _ services: [String], _ supporting: [FindingGroup]
   ) -> [Fault.Quote] {
     let logs = supporting.filter { group in group.kind == .log }
+    let cited = Set(logs.flatMap(\.samples).map(\.location))
+    let errors = report.decisive.filter { line in
+      let isOfOtherIncident =
+        roots.contains(line.service) && line.service != cause.incident ?? line.service
+      return services.contains(line.service)
+        && (!isOfOtherIncident || cited.contains(line.evidence.location))
+    }
+    var lines = errors.prefix(1).map(\.evidence)
+    if let line = errors.first(where: { line in cited.contains(line.evidence.location) }) {
+      lines.append(line.evidence)
+    } else if errors.first.map(cause.isShown) != true {
+      lines += logs.filter { group in group.severity >= .warning }.compactMap(\.quotable).prefix(1)
+    }
+    if cause.confidence < .confirmed { lines += errors.first?.also ?? [] }
+    lines = Array(lines.distinct().prefix(2))
+    if let engine = Self.engineMessage(in: supporting), engine.line == nil || lines.isEmpty {
+      lines = [engine] + lines.filter { line in line.text != engine.text }
+    }
     let keywords = Prose.words([cause.title] + logs.prefix(1).map(\.title))
-    // The result of a live check is stronger evidence than any log line.
-    let check = supporting.first { $0.findings.contains(where: \.isLiveCheck) }
-    let engine = (check ?? supporting.first { $0.kind != .compose }).flatMap { group in
-      // `nobody` or `exit code 127` says no more than the state of the service.
-      group.kind == .container
-        ? group.samples.first { $0.text.split(separator: " ").count > 3 } : nil
-    }
-    let needsLog = (engine == nil || check != nil) && !supporting.contains { $0.kind == .api }
-    let serious = logs.filter { group in group.severity >= .warning }
-    var lines = Array((serious + (needsLog ? logs : [])).compactMap(\.quotable).prefix(1))
-    let own = report.decisive.filter { line in services.contains(line.service) }
-    let locations = Set(logs.flatMap(\.samples).map(\.location))
-    let cited = own.map(\.evidence).first { line in locations.contains(line.location) }
-    if let cited { lines = [cited] }
-    if let line = own.first {
-      let isKnown = line.failureClass != nil
-      let isInDoubt = cause.confidence < .confirmed
-      let hasClass = isKnown && line.failureClass == cause.failureClass
-      if lines == [line.evidence] || cause.isLastResort
-        || hasClass && (!cause.isComposeState || lines.isEmpty)
-      {
-        let support = [cited].compactMap(\.self).filter { other in other != line.evidence }
-        lines = [line.evidence] + (support + (isInDoubt ? line.also : [])).prefix(1)
-      } else if isInDoubt ? engine == nil || isKnown : lines.isEmpty && needsLog && isKnown {
-        lines += [line.evidence].filter { logged in logged.text != engine?.text }
-      }
-    }
-    if let engine, engine.line == nil || lines.isEmpty { lines.insert(engine, at: 0) }
     return lines.map { line in
       Fault.Quote(evidence: line, keywords: keywords, objects: cause.objects)
     }
+  }
+
+  /// The result of a live check, or what Docker says if that is the strongest evidence.
+  private static func engineMessage(in supporting: [FindingGroup]) -> Evidence? {
+    let check = supporting.first { group in group.findings.contains(where: \.isLiveCheck) }
+    let strongest = check ?? supporting.first { group in group.kind != .compose }
+    guard let strongest, strongest.kind == .container else { return nil }
+    // `nobody` or `exit code 127` says no more than the state of the service.
+    return strongest.samples.first { sample in sample.text.split(separator: " ").count > 3 }
   }
 
   /// The container's state from the engine, for a cause without an incident.
@@ -265,10 +263,7 @@ struct FaultSelection {
     var fault = Fault(
       headline: status?.sentence ?? "\(incident.root) fails",
       services: [incident.root] + incident.affected)
-    let lines = (decisive[incident.root] ?? []).prefix(1)
-    fault.quotes =
-      lines.isEmpty && status?.basis != .inOutage
-      ? firstError(of: incident.root) : quotes(of: Array(lines))
+    fault.quotes = quotes(of: Array(decisive[incident.root, default: []].prefix(1)))
     if let line = incident.outage?.line, line.service == incident.root || fault.quotes.isEmpty {
       fault.quote(line)
     }
@@ -283,7 +278,7 @@ struct FaultSelection {
     let lines = Array(report.decisive.prefix(3))
     let possible = assessment.causes.prefix(1).flatMap(\.supporting).compactMap { groups[$0] }
     var fault = Fault(headline: assessment.sentence, services: lines.map(\.service))
-    fault.quotes = lines.isEmpty ? firstError(of: nil) : quotes(of: lines)
+    fault.quotes = quotes(of: lines)
     fault.excerpts = FileExcerpt.of(nil, report.groups.filter { $0.severity == .error } + possible)
     return fault
   }
@@ -294,21 +289,6 @@ struct FaultSelection {
       ([line.evidence] + line.also.prefix(index == 0 ? 1 : 0))
         .map { Fault.Quote(evidence: $0, keywords: [], objects: line.objects) }
     }
-  }
-
-  /// An error line of a service, or of any service for nil, where no decisive line was found.
-  private func firstError(of service: String?) -> [Fault.Quote] {
-    let known =
-      service == nil ? report.findings.filter { $0.severity == .error } : errors[service] ?? []
-    let entries = service.map { listed[$0] ?? [] } ?? report.errors.entries
-    let unknown = entries.filter { entry in
-      !entry.isWarning && !entry.isBackground && entry.status != .startup
-    }.map(\.sample)
-    let samples =
-      known.filter { $0.kind == .log }.flatMap(\.samples) + unknown
-      + known.filter { $0.kind == .container }.flatMap(\.samples)
-    return samples.filter { !$0.text.isEmpty }.prefix(1)
-      .map { Fault.Quote(evidence: $0, keywords: []) }
   }
 }
 

@@ -51,10 +51,11 @@ struct FixOutline {
       var step = step
       step.diff = nil
       if edits == .marked {
-        // The first sentence says what is changed, and any other one why.
-        let parts = step.task.split(separator: ". ", maxSplits: 1).map(String.init)
-        step.task = (parts.prefix(1).map { $0 + ", as marked" } + parts.dropFirst()).joined(
-          separator: ". ")
+        // The first sentence says what is changed; a workaround says that in its second one.
+        var sentences = step.task.split(separator: ". ").map(String.init)
+        let index = remedy.effect.isWorkaround && sentences.count > 1 ? 1 : 0
+        if sentences.indices.contains(index) { sentences[index] += ", as marked" }
+        step.task = sentences.joined(separator: ". ")
       } else if !diff.isEmpty, step.kind != .edit {
         step.task += ": apply the diff"
       }

@@ -132,8 +132,8 @@ struct Story {
     let interruptions = assessment.interruptions.map { incident in
       let started = Phrase.list(incident.outage?.restarted ?? [], max: 3)
       let reason = started.isEmpty ? "a server was not accepting connections" : "\(started) started"
-      return Event(
-        kind: .interruption, incident: incident, headline: "An interruption while \(reason)")
+      let headline = "A short interruption of service while \(reason)"
+      return Event(kind: .interruption, incident: incident, headline: headline)
     }
     let present = assessment.incidents.prefix(Self.maxPresent).flatMap { incident in
       let fault = faults.first { fault in fault.root == incident.root }

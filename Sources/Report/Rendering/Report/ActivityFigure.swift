@@ -25,7 +25,7 @@ struct ActivityFigure: Figure {
     let shown = Set(rows.map(\.service))
     let others = table.rows.filter { !shown.contains($0.service) }
     guard !others.isEmpty else { return nil }
-    let state = others.contains(where: \.isNotable) ? "" : " without errors lately"
+    let state = others.contains(where: \.isNotable) ? "" : " without recent errors"
     return
       "\(Phrase.count(others.count, "service"))\(state): \(Phrase.list(others.map(\.service), max: 5))"
   }
@@ -48,7 +48,7 @@ struct ActivityFigure: Figure {
   private var remarks: [String] {
     rows.filter { row in row.hasRemark && (row.line == nil || events.isEmpty) }.map { row in
       let line = row.line.map { ": " + Wrapping.cut($0, width: 120) } ?? ""
-      return "\(row.label) lately: \(row.summary)\(line)"
+      return "\(row.label) \(period): \(row.summary)\(line)"
     }
   }
 
@@ -95,7 +95,7 @@ struct ActivityFigure: Figure {
     if let chart {
       let marks = [
         chart.highest > 0 ? "bars: failures" : nil,
-        chart.lanes.contains { $0.otherErrors.max() != 0 } ? "! errors" : nil,
+        chart.lanes.contains { $0.otherErrors.max() != 0 } ? "! other errors" : nil,
         chart.lanes.contains { !$0.slowColumns.isEmpty } ? "~ slow" : nil,
         chart.lanes.contains { !$0.starts.isEmpty } ? "^ start" : nil, "· activity",
       ]

@@ -113,7 +113,7 @@ package struct ErrorTable {
         "\(Phrase.count(work.count, work.unit.rawValue))\(name), \(work.failed == 0 ? "none" : Phrase.number(work.failed)) failed"
     }
     if fronts.count > parts.count {
-      parts.append("\(fronts.count - parts.count) more")
+      parts.append("more in \(Phrase.count(fronts.count - parts.count, "other service"))")
     }
     parts += list.otherWork.phrases
     let idle = "\(Phrase.count(list.records, "record")), no requests or jobs"
@@ -181,7 +181,7 @@ package struct ErrorTable {
     let words = [
       entry.isNew && !(isInReport && isOfStart) ? "new" : nil,
       entry.isWarning && namesLevel ? "warning" : nil,
-      isOfStart ? "at start-up" : entry.isNew && isInReport ? "since the restart" : nil,
+      isOfStart ? "at start-up" : entry.isNew && isInReport ? "since its last start" : nil,
     ].compactMap { $0 }
     return words.isEmpty ? "" : "(\(words.joined(separator: " ")))"
   }

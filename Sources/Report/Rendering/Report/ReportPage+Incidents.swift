@@ -54,7 +54,7 @@ extension ReportPage {
   }
 
   /// One row for each incident; the answer itself tells a present fault that has no past beside it.
-  var overview: [Block] {
+  func overview(_ errors: IncidentErrors) -> [Block] {
     let older = Block.paragraphs(report.olderIncidentsNote ?? "", .faint)
     guard !past.isEmpty else { return older }
     let gravest = story.incidents.enumerated().sorted { $0.element.gravity > $1.element.gravity }
@@ -66,7 +66,8 @@ extension ReportPage {
         event.kind == .present
         ? Inline("Not resolved", .bad)
         : Inline(event.incident.ending ?? "Ended without a recorded restart or edit")
-      return [period, Inline(affected(by: event)), Inline(cause(of: event)), ending]
+      let impact = impact(of: event, withError: errors.byIncident[index].first)
+      return [period, Inline(impact), Inline(cause(of: event)), ending]
     }
     let state =
       answer.verdict == .recovered && isTicket
@@ -81,8 +82,13 @@ extension ReportPage {
       + older
   }
 
-  private func affected(by event: Story.Event) -> String {
+  /// The failed work; without that, the number of errors, or else the affected services.
+  private func impact(of event: Story.Event, withError error: ErrorList.Entry?) -> String {
     guard event.size.isEmpty else { return event.size.joined(separator: ". ") }
+    if let error, !error.isWarning, error.id != nil, event.incident.kind == .failed {
+      let count = (error.isPartial ? "at least " : "") + Phrase.count(error.extent.count, "error")
+      return "\(UnnamedLog(in: report).label(of: error.service)) logged \(count)"
+    }
     return event.incident.root.isEmpty
       ? "the stack" : Phrase.list(event.incident.services.sorted(), max: 4)
   }

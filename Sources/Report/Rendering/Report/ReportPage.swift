@@ -52,7 +52,7 @@ struct ReportPage {
     if isWhole { sections.append(inputs) }
     let read = isWhole ? "" : "Read: \(LookedAt(report).sentence). `--verbose` lists all; "
     return Document(
-      answers: answers, sections: sections,
+      answers: answers(errors), sections: sections,
       footer: "\(read)\(report.redactionPhrase). \(report.provenance)")
   }
 
@@ -64,7 +64,7 @@ struct ReportPage {
 
   // MARK: The answer
 
-  private var answers: [Section] {
+  private func answers(_ errors: IncidentErrors) -> [Section] {
     let faults =
       answer.faults.isEmpty ? [Fault(headline: answer.headline, services: [])] : answer.faults
     let notes = (answer.caveats + report.diffNotes).map {
@@ -80,7 +80,7 @@ struct ReportPage {
         blocks.insert(contentsOf: clusterBlocks(of: fault), at: 1)
         // The dangers of all fixes follow the first lines, so that they are on the first screen.
         blocks.insert(contentsOf: dangers + notes, at: 1)
-        blocks.insert(contentsOf: overview, at: answer.faults.isEmpty ? 0 : blocks.count)
+        blocks.insert(contentsOf: overview(errors), at: answer.faults.isEmpty ? 0 : blocks.count)
         blocks.insert(report.identity.block, at: 0)
       }
       return Section(answer.verdictWord, subject: headline, style: answer.verdict.style, blocks)

@@ -76,9 +76,8 @@ struct TerminalStory {
     let isOneCrash = events.count == 1 && latest.incident.kind == .down && latest.outage == nil
     let subject =
       isOneCrash ? latest.headline : "\(Phrase.count(events.count, "incident")) in \(roots)"
-    let end =
-      events.compactMap(\.last).max().map { time in ", which ended at \(Phrase.timeOfDay(time))" }
-      ?? ""
+    let lead = isOneCrash ? ", at " : ", which ended at "
+    let end = events.compactMap(\.last).max().map { time in lead + Phrase.timeOfDay(time) } ?? ""
     page.remark("earlier", .faint, "\(subject)\(end) (details: --verbose)")
   }
 

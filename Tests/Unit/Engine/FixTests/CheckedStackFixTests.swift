@@ -71,6 +71,6 @@ struct CheckedStackFixTests {
       "logs/db.log": "2026-01-02 03:04:05.000 UTC [1] FATAL:  could not create directory "
         + "\"/var/lib/postgresql/data/base\": \(error)\n",
     ])
-    #expect(script.contains(step) && !script.contains("root file system /"), "\(script)")
+    #expect(script.contains(step) && !script.contains("root file system (/)"), "\(script)")
   }
 }

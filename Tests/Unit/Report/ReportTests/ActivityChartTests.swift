@@ -105,6 +105,6 @@ struct ActivityChartTests {
     let rows = (0..<count).map { Self.row("quiet\($0)") } + [Self.row("web", failing: 0..<9)]
     let figure = ActivityFigure(table: ActivityTable(rows: rows), events: [])
     let text = figure.lines(width: 100).map(\.plain).joined(separator: "\n")
-    #expect(text.contains("web") && text.contains("services without errors lately") == isFolded)
+    #expect(text.contains("web") && text.contains("services without recent errors") == isFolded)
   }
 }

@@ -122,7 +122,7 @@ extension TriageReport {
       "\u{1b}[2J\u{7}``` ```` </details> <script>alert(1)</script> @admin #1 GH-2 "
       + "\u{202e}evil\u{202c} https://evil.example/?q=1 [x](javascript:alert(1)) \u{0}\u{2028}| a |"
     let name = "we`|<b>@all#9\u{1b}]0;t\u{7}"
-    return TriageReport(
+    var report = TriageReport(
       toolVersion: "1.0.0", patternsDigest: "sha256:1f2e3d4c",
       assessment: Assessment(
         verdict: .unknown, summary: "Cannot say: " + text,
@@ -167,7 +167,9 @@ extension TriageReport {
         InputSummary(
           path: name, format: name, bytes: 1, lines: 1, records: 1, used: false, note: text)
       ]
-    ).listing(text, of: name)
+    )
+    report.decisive = [DecisiveLine(service: name, evidence: report.findings[0].samples[0])]
+    return report.listing(text, of: name)
   }()
 
   /// The report with one error that has a text in every place.

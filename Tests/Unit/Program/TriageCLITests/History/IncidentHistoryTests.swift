@@ -47,6 +47,34 @@ struct IncidentHistoryTests {
     }
   }
 
+  @Test(arguments: [("blue", true), ("red", false)])
+  func failuresWithoutAnErrorKeepTheChangeBeforeThem(colour: String, isChanged: Bool) throws {
+    let failed = #"10.0.0.1 - - "GET /items HTTP/1.1" 504 15"#
+    try deploy("red")
+    _ = project.report()
+    project.advance(by: 300)
+    project.removeContainers()
+    try project.save("shop.conf", "workers = 2\ncolour = \(colour)\n", at: 197)
+    try project.add("api", log: repeatElement(failed, count: 9).joined(separator: "\n"))
+    #expect(project.run().status == 1)
+    try deploy("green")
+    let report = project.report("--width", "300")
+    #expect(report.contains("right after a change to shop.conf:2") == isChanged, "\(report)")
+  }
+
+  @Test(arguments: [(Int?.none, true), (1, false)])
+  func aTicketCountsTheErrorsOfAFaultWithoutRequests(exit: Int?, isCounted: Bool) throws {
+    let refusal = "ERROR cannot read the queue: WRONGPASS invalid username-password pair"
+    try deploy("red")
+    project.removeContainers()
+    let log = repeatElement(refusal, count: 9).joined(separator: "\n")
+    try project.add("api", exit: exit, log: log)
+    #expect(project.run().status == 1)
+    try deploy("green")
+    let ticket = project.report("--format", "markdown")
+    #expect(ticket.contains("| api logged at least 9 errors |") == isCounted, "\(ticket)")
+  }
+
   @Test func anotherValueIsNoRollback() throws {
     try seeFault()
     try deploy("green")

@@ -93,7 +93,8 @@ struct LogPartTests {
     let whole = LogPass(sets.map { LogPart.read($0, Self.index, isMining: true) }, Self.index)
     let parts = try Self.cut(folder, &random, isMining: true)
     let merged = LogPass(parts.reversed(), Self.index)
-    #expect(!whole.mined.isEmpty)
+    // The output of a build has no container's lines to mine.
+    #expect(whole.mined.isEmpty == (name == "broken-build"))
     for rows in [\MinedLines.messages, \.contents] {
       let (ours, theirs) = (merged.allMined[keyPath: rows], whole.allMined[keyPath: rows])
       #expect(ours.miner.templates() == theirs.miner.templates())
