@@ -66,6 +66,12 @@
 # The line is about a background job.
 - is: job
   words: [[job, task, cron, cronjob, scheduled, scheduler, periodic]]
+# The line is about a client's request.
+- is: request
+  words: [[request, requests]]
+# Words that fit the result of any task.
+- is: filler
+  words: [[the, all, and, for, was, were, are, has, have, been, now, run, info, notice]]
 # The ready line of a server, as opposed to that of a worker.
 - is: listening
   words: [[listening, listen, port, http, https]]

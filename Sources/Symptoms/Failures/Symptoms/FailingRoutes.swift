@@ -55,7 +55,8 @@ struct FailingRoutes {
     } else {
       share = burst.count == 1 ? "the last \(noun)" : "the last \(burst.count) \(noun)s"
     }
-    let phrase = "has failed \(share) \(activity.unit == .job ? "of" : "to") \(route.text)"
+    let preposition = activity.unit == .job ? "of" : "to"
+    let phrase = "logged a failure for \(share) \(preposition) \(route.text)"
     var fault = RouteFault(.serverError, phrase)
     fault.isPartial = history.partialFailure != nil
     var found = Self.symptom(fault, burst, responses)

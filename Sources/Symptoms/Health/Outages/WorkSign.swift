@@ -30,6 +30,10 @@ package enum WorkSign: String {
   case result, undone
   /// The line is about a background job.
   case job
+  /// The line is about a client's request.
+  case request
+  /// The word fits the result of any task.
+  case filler
   /// A server says where it listens.
   case listening
   /// A development server loads edited code.

@@ -108,7 +108,7 @@ extension SymptomFacts {
         history.recovery(of: .named(route.text), since: restart) == .recovered
       }
     }
-    var task = error.map(history.task) ?? FailedTask(symptom)
+    var task = error.map { error in history.task(with: error) } ?? FailedTask(symptom)
     task.isOneOfMany = isBugOfServer
     task.mayEndAtRepair = endsAtRestart || symptom.last.time == nil
     return history.recovery(of: task, since: restart) == .recovered

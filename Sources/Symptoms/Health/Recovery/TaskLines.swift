@@ -12,6 +12,7 @@ struct TaskLines: Sendable {
     let subject: Set<String>
     let isGauge: Bool
     let reportsResult: Bool
+    private let text: String
     private(set) var last = Moment(record: 0)
     private var bursts: [Burst] = []
     /// The longest time between two of them, in seconds.
@@ -22,6 +23,7 @@ struct TaskLines: Sendable {
 
     fileprivate init(_ text: String, opening: String) {
       id = FNV.hash(opening.utf8)
+      self.text = text
       subject = TaskLines.subject(of: text)
       isGauge = WorkSign.gauge.isIn(text)
       reportsResult = WorkSign.result.isIn(text)
@@ -36,6 +38,21 @@ struct TaskLines: Sendable {
     fileprivate mutating func add(_ place: Occurrence) {
       knownRecords.insert(place.record)
       if place.record > last.record { last = Moment(place) }
+    }
+
+    /// Whether the lines report a result of what some messages name, and of nothing else.
+    func reportsResult(of messages: [String]) -> Bool {
+      guard reportsResult, !subject.isDisjoint(with: messages.flatMap(TaskLines.subject)) else {
+        return false
+      }
+      let words = TaskLines.tellingWords(in: text)
+      // What follows the result is mostly its details, unless the line begins with the result.
+      let beforeResult = words.prefix { word in !WorkSign.result.isIn(word) }
+      let name =
+        beforeResult.isEmpty
+        ? words.filter { word in !WorkSign.result.isIn(word) } : Array(beforeResult)
+      let known = Set(messages.flatMap(TaskLines.tellingWords).map(TaskLines.stem))
+      return !name.isEmpty && known.isSuperset(of: name.map(TaskLines.stem))
     }
 
     /// The number of lines after a record; those within a burst count as evenly spread.
@@ -128,7 +145,20 @@ struct TaskLines: Sendable {
   /// The stems of the long words of a message.
   static func subject(of text: String) -> Set<String> {
     let longWords = WorkSign.words(in: text).filter { word in word.utf8.count >= stemLength }
-    return Set(longWords.map { word in String(word.prefix(stemLength)) })
+    return Set(longWords.map(stem))
+  }
+
+  private static func stem(of word: String) -> String { String(word.prefix(stemLength)) }
+
+  /// The words of a text that may tell one task from another, in their order and in lower case.
+  private static func tellingWords(in text: String) -> [String] {
+    // A number or an id differs in each run, and so do the letters that hyphens join to it.
+    let tokens = text.prefix(Excerpt.maxOrdinaryLength).lowercased()
+      .split { character in !character.isLetter && !character.isNumber && character != "-" }
+      .filter { token in !token.contains(where: \.isNumber) }
+    return tokens.flatMap { token in token.split(separator: "-") }.map(String.init).filter { word in
+      word.count > 2 && !WorkSign.job.isIn(word) && !WorkSign.filler.isIn(word)
+    }
   }
 
   /// The first two words without a digit; nil for a line that cannot report work.

@@ -11,6 +11,8 @@ struct FailedTask {
   var mayEndAtRepair = false
   /// Whether its program does many unrelated things, as a server does.
   var isOneOfMany = false
+  /// The messages around its exception, which may name it: `invoices failed`.
+  var names: [String] = []
 }
 
 /// Decides whether a series of ordinary lines reports the successes of a failed task.
@@ -40,15 +42,20 @@ enum TaskTable {
     Row("gauge", .otherWork) { facts in
       facts.lines.isGauge && !WorkSign.gauge.isIn(facts.task.message)
     },
-    // `receipt 7 was sent` after `receipt 3: printer is offline`.
+    // `invoices sent` after `invoices failed`, but not `invoices page loaded`.
+    Row("own-result", .ownLines) { facts in
+      facts.lines.reportsResult(of: [facts.task.message] + facts.task.names)
+    },
+    // A worker logs `receipt 7 sent to the customer` after `receipt 3: printer is offline`.
     Row("same-subject", .ownLines) { facts in
-      !facts.lines.subject.isDisjoint(with: TaskLines.subject(of: facts.task.message))
+      guard !facts.task.isOneOfMany, facts.lines.reportsResult || !facts.task.isBug else {
+        return false
+      }
+      return !facts.lines.subject.isDisjoint(with: TaskLines.subject(of: facts.task.message))
     },
     // A page raises an exception, and the server continues to log its queries.
     Row("other-lines-of-server", .otherWork) { facts in
-      guard facts.task.isBug, facts.task.isOneOfMany, let errors = facts.task.errors else {
-        return false
-      }
+      guard facts.task.isOneOfMany, let errors = facts.task.errors else { return false }
       let isSeries = errors.count >= HealthPolicy.minRepeats
       return !isSeries || !facts.lines.reportsResult || facts.ranBesideErrors
     },

@@ -211,14 +211,16 @@ package struct WorkHistory: Sendable {
     return FailedTask(message: "", isBug: false, errors: failures)
   }
 
-  func task(with error: ErrorGroup) -> FailedTask {
+  func task(with error: ErrorGroup, isOneOfMany: Bool = false) -> FailedTask {
     let logged = activity.errors.all.filter { group in group.key.matches(error.key) }
       .max { left, right in left.last.record < right.last.record }
-    // A scheduler names the job in its own message, around the exception.
-    let messages = [error.error.message] + error.error.outer.filter(WorkSign.job.isIn)
+    // The message around the exception of a request has its path, which a job's name may equal.
+    let names = error.error.outer.filter { message in
+      WorkSign.job.isIn(message) || !WorkSign.request.isIn(message) && !message.contains(" /")
+    }
     return FailedTask(
-      message: messages.joined(separator: " "), isBug: error.error.frame != nil,
-      errors: logged?.lastSeries)
+      message: error.error.message, isBug: error.error.frame != nil, errors: logged?.lastSeries,
+      isOneOfMany: isOneOfMany, names: names)
   }
 
   private func evidence(
@@ -235,7 +237,9 @@ package struct WorkHistory: Sendable {
   }
 
   /// Whether the errors of a group are rare among the results of their own task.
-  func isStray(_ error: ErrorGroup) -> Bool { observedRate(of: task(with: error))?.isStray == true }
+  func isStray(_ error: ErrorGroup, ofServer isOfServer: Bool) -> Bool {
+    observedRate(of: task(with: error, isOneOfMany: isOfServer))?.isStray == true
+  }
 
   private func rate(of task: FailedTask) -> FailureRate {
     guard let rate = observedRate(of: task), !rate.isStray else { return .always }

@@ -24,7 +24,7 @@ extension SymptomFacts {
     let isFailingJob = isScheduled && symptom.hasLevel && !symptom.isRoutine && namesJob
     guard group.error.frame != nil || isFailingJob, !isJudgedWithRequests(group), !isOfStartup,
       !isOfShutdown, !WorkSign.hangUp.isIn(group.error.message) || namesJob,
-      stack.histories[service.name]?.isStray(group) != true
+      stack.histories[service.name]?.isStray(group, ofServer: service.acceptsRequests) != true
     else { return nil }
     return group.error.frame == nil ? .failingJob : .exception
   }
