@@ -131,9 +131,8 @@ extension RootSearch {
       for server in client.dependencies.sorted().compactMap({ services[$0] }) where server.isUp {
         guard let symptom = server.symptom else { continue }
         let refusesClient = symptom.kind == .refusedRequests && client.logsOwnError
-        guard symptom.isAboutClient || symptom.isRoutine || refusesClient else {
-          continue
-        }
+        let isEveryday = symptom.isRoutine || server.hasOnlyLostConnection
+        guard symptom.isAboutClient || isEveryday || refusesClient else { continue }
         link(server, to: client, .witness)
       }
     }

@@ -67,11 +67,12 @@ struct RootSearch {
     return name
   }
 
-  /// Adds a link unless the service has one already or it would close a cycle.
+  /// Adds a link unless the service has one already, it would close a cycle, or it explains nothing.
   mutating func link(
     _ service: TroubledService, to other: TroubledService, _ role: Link.Role, isKnown: Bool = false
   ) {
     guard links[service.name] == nil, root(of: other.name) != service.name else { return }
+    guard role != .blocked || !other.hasOnlyLostConnection else { return }
     guard !concurrentRoots.isSuperset(of: [service.name, root(of: other.name)]) else { return }
     let isNamed = service.dependencies.union(service.mentioned).contains(other.name)
     links[service.name] = Link(target: other.name, role: role, isKnown: isKnown || isNamed)

@@ -142,6 +142,14 @@ struct TroubledService {
     return symptom.isAboutPeer || symptom.failureClass == nil && (isUp || !symptom.peers.isEmpty)
   }
 
+  /// Whether it runs, and its only trouble is that the other side has closed one or two connections.
+  var hasOnlyLostConnection: Bool {
+    guard isUp, harm < .failsRequests, let symptom, !symptom.isSeries, named.isEmpty else {
+      return false
+    }
+    return symptom.level < .fatal && WorkSign.hangUp.isIn(symptom.text)
+  }
+
   /// Whether it is an application that logs errors, and not only its requests.
   var logsOwnError: Bool {
     !timeline.isProxy
