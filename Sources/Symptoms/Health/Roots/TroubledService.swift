@@ -147,7 +147,7 @@ struct TroubledService {
     guard isUp, harm < .failsRequests, let symptom, !symptom.isSeries, named.isEmpty else {
       return false
     }
-    return symptom.level < .fatal && WorkSign.hangUp.isIn(symptom.text)
+    return symptom.level < .fatal && timeline.isHangUp(symptom)
   }
 
   /// Whether it is an application that logs errors, and not only its requests.

@@ -57,11 +57,7 @@ extension SymptomFacts {
   var isOutweighed: Bool {
     guard !isFatal, symptom.kind == .line, symptom.persistence == .attempt else { return false }
     // Clients and health checks hang up on a server that answers them all.
-    let endsWithHangUp = service.symptoms.contains { other in
-      (0...1).contains(other.last.record - symptom.last.record) && other.count == symptom.count
-        && other.peers.isEmpty && WorkSign.hangUp.isIn(other.text)
-    }
-    let isHangUp = endsWithHangUp && log.lastServerError == nil
+    let isHangUp = service.isHangUp(symptom) && log.lastServerError == nil
     return max(successesDuringSeries, linesOfWork) >= (isHangUp ? occurrences : outweighingWork)
   }
 

@@ -24,4 +24,12 @@ extension ServiceTimeline {
     return log.successes.last?.time ?? time > time
       || WorkHistory(activity).lastWorkLine(after: lastError) != nil
   }
+
+  /// Whether a symptom, or the traceback below it, says that an unnamed peer has closed the connection.
+  func isHangUp(_ symptom: Symptom) -> Bool {
+    symptoms.contains { other in
+      (0...1).contains(other.last.record - symptom.last.record) && other.count == symptom.count
+        && other.peers.isEmpty && WorkSign.hangUp.isIn(other.text)
+    }
+  }
 }
