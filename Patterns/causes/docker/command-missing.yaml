@@ -19,6 +19,8 @@ refuted-by:
     because: 'the script has Windows line endings'
   - finding: shell/entrypoint-missing
     because: 'the entrypoint itself is missing'
+  - finding: container/start-mount-not-directory
+    because: 'the engine could not mount a file, and reports that with the same exit status'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error
