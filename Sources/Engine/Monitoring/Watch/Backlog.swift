@@ -1,16 +1,23 @@
+import Collecting
 import Docker
 import Findings
 import Intake
 import Live
 import LogStream
 
-/// The lines that a service had written before the watch began, which show whether older ones are missing.
+/// The lines that a service had written before the watch read its log, which show whether older ones are missing.
 struct Backlog {
+  private let startOfWatch: Timestamp
+  /// When the first line arrived; a log grows between the start of the watch and its first read.
+  private let end = Timestamp.systemTime
   private var first: Timestamp?
   private var bytes = 0
   private var lines = 0
 
+  init(startOfWatch: Timestamp) { self.startOfWatch = startOfWatch }
+
   mutating func add(_ record: Record) {
+    guard record.time ?? .max < end.nanoseconds else { return }
     first = first ?? record.time.map(Timestamp.init(nanoseconds:))
     bytes += record.text.count + 1
     lines = max(lines, record.line + (record.lineOffsets.last ?? 0))
@@ -18,12 +25,13 @@ struct Backlog {
 
   /// A note if a limit or the engine's rotation has cut the log of a container.
   func note(on container: ContainerInspection, _ options: WatchOptions) -> String? {
+    guard let first, container.created ?? first < startOfWatch else { return nil }
     if let tail = options.tail, lines >= tail {
       return
         "\(container.service): the watch began with its last \(Phrase.count(tail, "line")) (--tail), "
         + "so the true counts may be higher."
     }
-    return options.since == nil
+    return options.since == nil && first < startOfWatch
       ? container.rotationNote(first: first, bytes: bytes, lines: lines) : nil
   }
 }

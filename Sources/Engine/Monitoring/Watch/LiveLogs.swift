@@ -209,7 +209,8 @@ struct LiveLogs {
     let size = sizes[service] ?? (0, 0)
     sizes[service] = (size.bytes + record.text.count + 1, size.records + 1)
     records += 1
-    if record.time ?? .max < began.nanoseconds { backlogs[service, default: Backlog()].add(record) }
+    if backlogs[service] == nil { backlogs[service] = Backlog(startOfWatch: began) }
+    backlogs[service]?.add(record)
     recent[service, default: RecentRecords()].add(
       ViewedRecord(record, service: service, replica: log))
     let isNotable = part.take(record, path: "logs/\(service).log", container: log) { event in
