@@ -33,6 +33,7 @@ package final class PipeScreen: Sendable {
   private let size: @Sendable () -> (columns: Int, rows: Int)
 
   private static let eraseBelow = "\r\u{1b}[J"
+  private static let pieceBytes = 1 << 16
 
   /// Without a redactor, secrets are shown.
   package init(
@@ -82,7 +83,14 @@ package final class PipeScreen: Sendable {
     var lines: [UInt8] = []
     if state.unshown.takeLoss() { lines += "-- earlier lines came too fast to be shown\n".utf8 }
     let bytes = state.unshown.take()
-    bytes.withUnsafeBytes { state.live.read(ByteText($0), of: "-", service: "stdin") }
+    // Records take ten times the memory of their lines, so a stored log is printed in batches.
+    for offset in stride(from: 0, to: bytes.count, by: pieceBytes) {
+      bytes[offset...].prefix(pieceBytes).withUnsafeBytes { piece in
+        state.live.read(ByteText(piece), of: "-", service: "stdin")
+      }
+      guard state.live.isFull else { continue }
+      for record in state.live.takeBatch() { state.printer.take(record) }
+    }
     if isEnd { state.live.end("-") }
     for record in state.live.takeBatch() { state.printer.take(record) }
     return lines + state.printer.takeBytes()
