@@ -71,7 +71,7 @@ def cut() -> None:
             project.run(f"docker compose up -d {start}")
             await_probes(project, 3)
             output = project.run(f"$LT watch -f compose.yaml --for 8s {options} 2>&1 || true")
-            assert note in output if note else "real counts" not in output, output
+            assert note in output if note else "counts may be higher" not in " ".join(output.split()), output
 
 
 if __name__ == "__main__":

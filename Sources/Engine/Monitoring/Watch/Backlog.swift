@@ -25,7 +25,8 @@ struct Backlog {
 
   /// A note if a limit or the engine's rotation has cut the log of a container.
   func note(on container: ContainerInspection, _ options: WatchOptions) -> String? {
-    guard let first, container.created ?? first < startOfWatch else { return nil }
+    // The watch has read the whole log of a container that is newer than itself.
+    guard let first, min(first, container.created ?? first) < startOfWatch else { return nil }
     if let tail = options.tail, lines >= tail {
       return
         "\(container.service): the watch began with its last \(Phrase.count(tail, "line")) (--tail), "
