@@ -48,7 +48,7 @@ next-check:
     {compose} ps -a
   why: this command shows whether the container is stopped, keeps restarting, or is running but unreachable
 remedy:
-  title: Start the node again with its volume
+  title: Start each node that is down, with its existing volume
   danger:
     - text: Do not empty its volume, and do not stop another node meanwhile.
     - unless: [weaviate/api/all-replicated]

@@ -53,12 +53,12 @@ next-check:
     for p in {weaviate.endpoints}; do {weaviate.curl} -s -H 'consistency: false' http://$p/v1/schema | grep -o '"class":"[^"]*"' | sort | tr '\n' ' '; echo; done
   why: with one leader all nodes must hold the same collections
 remedy:
-  title: Set the merged data aside, and copy it back into one cluster
+  title: Move the merged data aside, restart the cluster without it, and copy it back
   danger:
     - text: >-
-        Do not empty the followers one by one under the current leader: collections that the leader
-        lacks would disappear from every node. Do not start one node alone and wait for it: it never
-        becomes ready. Do not upgrade before the repair.
+        Do not wipe the followers' data one by one under the current leader: collections that
+        the leader lacks would disappear from every node. Do not start one node alone and wait for it:
+        it never becomes ready. Do not upgrade before the repair.
     - text: >-
         Keep the folders named before-repair until you are sure that nothing is missing. A deleted object
         comes back if an old node still has it.

@@ -154,7 +154,7 @@ extension Difference.RevertObstacle {
     case .secret: "The former secret may have been revoked, so it is never restored."
     case .job: "A job reads this. With the former text it would repeat work that it has done."
     case .otherData:
-      "The change points to other data. A revert would leave behind what was written there since."
+      "The new value may name another data store. After a revert, data written there would be missing."
     case .wholeFile: "The whole file is new, gone or rewritten."
     case .writtenByProgram: "The program may have written this file itself."
     case .protection:

@@ -16,6 +16,7 @@ package struct PlaceSearch {
   let settings: SearchedSettings
   let index: WordIndex
 
+  private static let sharedWordNote = "this also appears in the error or its stack trace"
   private static let maxPlaces = 2
   /// A blamed word reaches it alone; any other needs both quotes and a form, or a second word.
   private static let minWeight = 3
@@ -95,7 +96,7 @@ package struct PlaceSearch {
     }
     if best.count == 1 { return places(of: best[0], all, complaint) }
     guard best.count == Self.maxPlaces, top > Self.minWeight else { return [] }
-    return best.map { $0.hit.line.place($0.hit.text, "this also appears in the error message") }
+    return best.map { $0.hit.line.place($0.hit.text, Self.sharedWordNote) }
   }
 
   /// The one value of another service that the error quotes, as a server quotes its clients.
@@ -107,7 +108,7 @@ package struct PlaceSearch {
       guard hits.count == 1, let hit = hits.first, hit.line.owner != .service,
         hit.text == term.text, !hit.isKey, !hit.isInSecret, !hit.line.isOfAccounts
       else { continue }
-      let place = hit.line.place(hit.text, "this also appears in the error message")
+      let place = hit.line.place(hit.text, Self.sharedWordNote)
       let found = respelled(place, hit, offered: [])
       // A refused user may be right, and only its password wrong.
       if term.blame != nil { return [found] }
@@ -179,7 +180,7 @@ package struct PlaceSearch {
       && (!match.term.text.contains("://") || hit.text.contains("://"))
       // A program that rejects a file has accepted the folder in which it found it.
       && !(match.term.isPath && match.term.text.contains(hit.text + "/"))
-    let note = isRejected ? "\(service) rejects this" : "this also appears in the error message"
+    let note = isRejected ? "\(service) rejects this" : Self.sharedWordNote
     let place = hit.line.place(hit.text, note, isWrong: isRejected)
     if isRejected, let split = splitArgument(at: hit) { return [split] }
     let definitions = settings.variables.filter { hit.isKey && $0.use.location == place.location }
