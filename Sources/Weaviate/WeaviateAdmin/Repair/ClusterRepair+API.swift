@@ -22,6 +22,8 @@ extension ClusterRepair {
       let response = transport.response(to: request)
       guard response.isDenied, !response.isUnavailable else { return response }
       denial = denial ?? response
+      // This server error refuses every key, and a limited one would add a denial to the node's log.
+      if response.message.contains("invalid domain") { break }
     }
     if isOptional, let denial { return denial }
     throw refusal(
