@@ -4,6 +4,10 @@ import PackageDescription
 // Only the line tables that a crash needs for its file and line, and no index of the system's modules.
 let lessDebugInformation = ["-Xfrontend", "-gline-tables-only", "-index-ignore-system-modules"]
 
+// The compiler's checks of its own output take a twelfth of a debug build. A release build keeps them.
+let noSelfChecks = ["-Xfrontend", "-disable-llvm-verify", "-Xfrontend", "-sil-verify-none"]
+let fastDebug = lessDebugInformation + noSelfChecks
+
 // A third faster from scratch, but only SwiftPM's native build system can compile this way.
 let wholeModule = [
   "-whole-module-optimization", "-num-threads", "2", "-no-emit-module-separately-wmo",
@@ -18,9 +22,9 @@ let debugSettings: [SwiftSetting] =
   case "ci":
     [
       .treatAllWarnings(as: .error),
-      .unsafeFlags(lessDebugInformation + wholeModule, .when(configuration: .debug)),
+      .unsafeFlags(fastDebug + wholeModule, .when(configuration: .debug)),
     ]
-  default: [.unsafeFlags(lessDebugInformation, .when(configuration: .debug))]
+  default: [.unsafeFlags(fastDebug, .when(configuration: .debug))]
   }
 
 let checked: [SwiftSetting] =
