@@ -113,6 +113,12 @@ extension Fault.Quote {
       evidence.source == known.sample.source && known.extent.first.line <= line
       && line < known.sample.line ?? 0
     if isInTrace, known.code != nil { return true }
+    if let group, group != known, group.service == known.service, !known.isWarning,
+      group.extent.count <= known.extent.count,
+      ShownError(row: known).isRepeated(by: group, words: ErrorWords(group.error.text))
+    {
+      return true
+    }
     let message = group == known ? evidence.text : group?.error.message ?? evidence.text
     return earlier.evidence.text.overlaps(message: known.error.message)
       && (message.overlaps(message: known.error.message)

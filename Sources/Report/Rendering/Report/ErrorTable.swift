@@ -25,32 +25,39 @@ package struct ErrorTable {
     return page.text
   }
 
-  /// Writes the first rows that neither a fault nor a past outage quotes, and counts the rest.
+  /// Writes what the other errors add to the shown ones, and counts those that it leaves out.
   ///
-  /// It only counts the errors in `ended`, and those that repeat a fault.
+  /// It only counts the errors in `told`, and those that repeat a shown one.
   ///
   /// - Returns: Whether there are any.
   func write(
-    besides faults: [Fault], past: [Evidence], ended: [ErrorList.Entry], command: String,
+    besides shown: [ShownError], of faults: [Fault], told: [ErrorList.Entry], command: String,
     on page: inout TerminalPage
   ) -> Bool {
-    let shown = faults.flatMap(\.errors) + past.compactMap(list.entries.stating)
-    let others = list.entries.filter { entry in !shown.contains(entry) }
-    let byRepetition = Dictionary(grouping: others) { entry in
-      ended.contains(entry) || faults.contains { fault in fault.accounts(for: entry) }
+    let quoted = shown.compactMap(\.group)
+    let others = list.entries.filter { entry in !quoted.contains(entry) }
+    let byMention = Dictionary(grouping: others) { entry in
+      told.contains(entry) || faults.contains { fault in fault.accounts(for: entry) }
     }
-    let all = Self.folded(byRepetition[false] ?? [])
+    let remaining = RemainingErrors(byMention[false] ?? [], besides: shown)
+    let isOneError = faults.count == 1 || shown.count == 1
+    write(servicesWithCopy: remaining.otherServices, isOneError: isOneError, on: &page)
+    write(adjacent: remaining.adjacent, on: &page)
+    let all = Self.folded(remaining.unrelated)
     // Beside a fault or a story, the rows must not push the answer off the screen.
-    let isAlone = faults.isEmpty && past.isEmpty
+    let isAlone = faults.isEmpty && shown.isEmpty
     let room = (Self.screenLines - page.lineCount) / 2
-    let rows = all.filter { isAlone || !$0.isWarning }
-      .prefix(min(Self.maxRows.short, max(faults.contains { $0.cause == nil } ? 3 : 1, room)))
-    let rest = all.filter { row in !rows.contains(row) } + Self.folded(byRepetition[true] ?? [])
+    let rows = RemainingErrors.distinct(
+      all.filter { row in isAlone || !row.isWarning },
+      count: min(Self.maxRows.short, max(faults.contains { $0.cause == nil } ? 3 : 1, room)))
+    let rest =
+      all.filter { row in !rows.contains(row) }
+      + Self.folded(remaining.repeated + (byMention[true] ?? []))
     guard !rows.isEmpty || room > 0 && !rest.isEmpty || !rest.allSatisfy(\.isWarning) else {
-      return false
+      return !remaining.adjacent.isEmpty
     }
     if !rows.isEmpty { page.blank() }
-    write(Array(rows), title: shown.isEmpty ? "Errors" : "Other errors", isWhole: false, on: &page)
+    write(rows, title: quoted.isEmpty ? "Errors" : "Other errors", isWhole: false, on: &page)
     guard !rest.isEmpty else { return true }
     var more = Phrase.count(rest.count, "more message")
     if rest.allSatisfy(\.isWarning) { more = Phrase.count(rest.count, "other warning") }
@@ -58,6 +65,26 @@ package struct ErrorTable {
       [("To list \(more): ", .faint), (SanitizedText.line(command), .plain)],
       indent: rows.isEmpty ? 0 : 2)
     return true
+  }
+
+  private func write(
+    servicesWithCopy names: [String], isOneError: Bool, on page: inout TerminalPage
+  ) {
+    guard !names.isEmpty else { return }
+    let error = isOneError ? "the same error" : "one of the errors above"
+    page.prose("\(Phrase.list(names, max: 5)) also logged \(error).", indent: 0)
+  }
+
+  private func write(adjacent lines: [ErrorList.Entry], on page: inout TerminalPage) {
+    guard let service = lines.first?.service else { return }
+    let lead =
+      list.services == 1
+      ? "Next to this error, the log also has:" : "Next to its error, \(service) also logged:"
+    page.blank()
+    page.prose(lead, indent: 0)
+    for line in lines {
+      page.quote(DecidingWords.of(line.error, width: 2 * (page.columns - 12)), around: nil)
+    }
   }
 
   /// The work, and the errors of no incident; beside those of an incident they are folded.

@@ -137,13 +137,21 @@ extension ReportPage {
     return Section("What happened", anchor: "story", [.figure(figure), .list(.bullets, items)])
   }
 
-  /// The errors of an incident; warnings are folded, unless the first row is one.
+  /// The errors of an incident; after its first row, repetitions and warnings are folded.
   private func tables(of entries: [ErrorList.Entry]) -> [Block] {
+    guard let first = entries.first else { return [] }
     let table = ErrorTable(of: report)
-    let shown = entries.prefix(1) + entries.dropFirst().filter { entry in !entry.isWarning }
-    let warnings = table.blocks(of: entries.dropFirst().filter(\.isWarning), isWhole: isWhole)
-    return table.blocks(of: Array(shown), isWhole: isWhole)
-      + (warnings.isEmpty ? [] : [.details(summary: "Warnings", warnings)])
+    func folded(_ summary: String, _ rows: [ErrorList.Entry]) -> [Block] {
+      rows.isEmpty ? [] : [.details(summary: summary, table.blocks(of: rows, isWhole: isWhole))]
+    }
+    let errors = entries.dropFirst().filter { entry in !entry.isWarning }
+    let original = isWhole || first.isWarning ? [] : [ShownError(row: first)]
+    // The table gives one row to an error that several services share.
+    let repeated = RemainingErrors(errors, besides: original).repeated.filter { $0.id != first.id }
+    let shown = [first] + errors.filter { entry in !repeated.contains(entry) }
+    return table.blocks(of: shown, isWhole: isWhole)
+      + folded("Other lines of the same error", repeated)
+      + folded("Warnings", entries.dropFirst().filter(\.isWarning))
   }
 
   /// The neighbours of an error such as its stack trace, up to a request, a repetition or noise.

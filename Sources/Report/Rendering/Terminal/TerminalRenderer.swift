@@ -68,9 +68,9 @@ package struct TerminalRenderer: Sendable {
       story.writeOutages(on: &page)
       let errors = ErrorTable(report.errors)
       let faults = Array(story.answer.faults.prefix(TerminalAnswer.maxFaults))
-      let past = faults.isEmpty ? story.story.periods.compactMap(\.line?.evidence) : []
       let hasErrors = errors.write(
-        besides: faults, past: past, ended: faults.isEmpty ? [] : story.errorsOfPastIncidents,
+        besides: faults.isEmpty ? story.shownErrors : faults.flatMap(\.shownErrors), of: faults,
+        told: faults.isEmpty ? story.countedResponses : story.errorsOfPastIncidents,
         command: command("errors", report.selection.map(ViewOptions.of) ?? []), on: &page)
       let hasRows = story.writeActivity(belowErrors: hasErrors, on: &page)
       answer.writeRemarks(on: &page)

@@ -27,6 +27,37 @@ struct TerminalStory {
     }
   }
 
+  /// The errors that the outages quote.
+  var shownErrors: [ShownError] {
+    story.periods.compactMap { event in
+      guard let line = event.line else { return nil }
+      // Below several outages, nothing would show to which one a further line belongs.
+      let isExplained = event.incident.cause.isTitle || story.incidents.count > 1
+      return ShownError(
+        line: line.evidence.text, group: report.errors.entries.stating(line.evidence),
+        services: [line.service], isExplained: isExplained)
+    }
+  }
+
+  /// The failed responses that all lie within past outages, whose sizes and errors tell them.
+  var countedResponses: [ErrorList.Entry] {
+    let past = story.incidents.filter { event in
+      event.kind == .past && event.outage?.countsRequests == true && event.line != nil
+    }
+    return report.errors.entries.filter { entry in
+      guard entry.responseStatus != nil, entry.status != .current else { return false }
+      let outages = past.filter { event in event.incident.services.contains(entry.service) }
+        .compactMap(\.outage)
+      let bursts = entry.remembered + entry.bursts
+      return !bursts.isEmpty
+        && bursts.allSatisfy { burst in
+          outages.contains { outage in
+            [burst.first.time, burst.last.time].allSatisfy { outage.overlaps($0, nil, within: 1) }
+          }
+        }
+    }
+  }
+
   /// A screen has room for so many outages.
   private static let maxEvents = 6
 
