@@ -63,12 +63,18 @@ struct ClusterReading {
       cluster.view(ofService: $0.service)?.localSchema == nil
     }
     .map { $0.node ?? $0.service }
+    func list(_ nodes: [String]) -> String {
+      if nodes.isEmpty { return "-" }
+      if nodes.count == 1 { return "\(nodes[0]) only" }
+      let isEveryNode = unobserved.isEmpty && nodes.count == names.count
+      return isEveryNode ? "all nodes" : nodes.joined(separator: " ")
+    }
     let all = placement.collections
     let rows = (all.filter(\.objectsDiffer) + all.filter { !$0.objectsDiffer }).prefix(20).map {
       collection in
       [
         collection.name, String(collection.factor),
-        Self.list(collection.schemaOn, of: names), Self.list(collection.shardsOn, of: names),
+        list(collection.schemaOn), list(collection.shardsOn),
         Self.counts(of: collection),
       ]
     }
@@ -90,12 +96,6 @@ struct ClusterReading {
           columns: ["collection", "replicas", "known to", "stored on", "objects"], rows: rows
         ))
     ]
-  }
-
-  private static func list(_ nodes: [String], of all: [String]) -> String {
-    if nodes.isEmpty { return "-" }
-    if nodes.count == 1, all.count > 1 { return "\(nodes[0]) only" }
-    return nodes.count == all.count ? "all nodes" : nodes.joined(separator: " ")
   }
 
   private static func counts(of collection: Placement.Collection) -> String {
