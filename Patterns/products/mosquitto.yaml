@@ -22,7 +22,7 @@ rules:
   - match: 'Client {client} already connected, closing old connection.'
     class: setting-invalid
     object: '{client}'
-    meaning: If this message repeats, two clients share one id and keep disconnecting each other. Logged once, it is only a reconnect.
+    meaning: Two clients that share one id keep disconnecting each other, although a single such line is only a reconnect.
     fix: Give each client, and each replica of a service, a client id of its own.
     source: seen in public reports
   - match: 'Unable to open config file {file}'
