@@ -18,9 +18,10 @@ struct PeriodCauses {
       incident.outage != nil || incident.kind == .down || incident.sighting != nil
         || ended.allSatisfy(\.isAboutStop)
     }
-    let told = incidents.map(base.withCollections).map(withCause).filter { incident in
+    let explained = incidents.map(base.withCollections).map(withCause).filter { incident in
       !ended.contains { explains($0, incident) }
     }
+    let told = joiningCrashesOfClients(explained)
     let others = ended.withStopsLast.compactMap { cause -> Incident? in
       let symptoms = cause.supporting.flatMap(base.findings.all).filter { finding in
         finding.kind == .log && finding.severity >= .warning
@@ -38,6 +39,22 @@ struct PeriodCauses {
     // The errors of clients outlast the crash of their server, which stays first.
     guard told.contains(where: { $0.outage != nil }) else { return told + others }
     return (told + others).sorted { $0.until?.nanoseconds ?? .max > $1.until?.nanoseconds ?? .max }
+  }
+
+  /// Makes a client's crashes a part of its server's outage, if they lie in it and have its cause.
+  private func joiningCrashesOfClients(_ incidents: [Incident]) -> [Incident] {
+    var joined = incidents
+    for crash in incidents where crash.kind == .down && crash.outage == nil && crash.cause.isTitle {
+      let servers = base.health.services[crash.root]?.status.dependsOn ?? []
+      let outage = joined.firstIndex { other in
+        other.outage != nil && other.cause.id == crash.cause.id && servers.contains(other.root)
+          && other.overlaps(crash.since, nil) && other.overlaps(crash.until, nil)
+      }
+      guard let outage else { continue }
+      joined[outage].affected = (joined[outage].affected + [crash.root]).distinct()
+      joined.removeAll { incident in incident == crash }
+    }
+    return joined
   }
 
   /// Whether the errors of an ended cause belong to known outages, apart from a stray wrong login.

@@ -141,9 +141,14 @@ struct OutageOnset {
         symptom.level >= .error || symptom.isSeries && !outage.restarted.contains(service.name)
           || service.isProxy && symptom.isAboutPeer
       else { return nil }
-      // A line that a rule calls harmless may explain failures only while it comes with them.
+      // A harmless line, or one refused login, may explain failures only if it comes with them.
+      let isStrayLogin = symptom.failureClass == .wrongCredentials && burst.count == 1
       let silence = outage.failures.first.seconds(since: burst.last) ?? 0
-      if symptom.isRoutine, silence > HealthPolicy.sameEvent { return nil }
+      if symptom.isRoutine || isStrayLogin && !outage.countsRequests,
+        silence > HealthPolicy.sameEvent
+      {
+        return nil
+      }
       var evidence = service.line(kind, at: burst.first).evidence
       evidence.text = service.errorText(of: kind, in: symptom.text)
       return Line(service: service, symptom: symptom, evidence: evidence)

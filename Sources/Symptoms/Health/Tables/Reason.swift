@@ -39,9 +39,20 @@ struct Reason {
     let verb =
       isKnown && status == 0
       ? "keeps exiting" : isFirst ? "has crashed and not recovered yet" : "keeps crashing"
-    return Reason(
-      details.isEmpty ? verb : "\(verb): \(details)",
-      since: crashes.first?.end ?? facts.leadingSymptom?.first.time)
+    return Reason(details.isEmpty ? verb : "\(verb): \(details)", since: firstCrash(facts))
+  }
+
+  /// The engine keeps only its latest events, so the log may know earlier crashes of the loop.
+  private static func firstCrash(_ facts: ServiceFacts) -> Timestamp? {
+    let crashes = facts.container?.crashes ?? []
+    let logged = facts.leadingSymptom?.first.time
+    guard let recorded = crashes.first?.end else { return logged }
+    let forgotten = facts.restarts - crashes.count
+    guard forgotten > 0, let logged, logged >= facts.container?.created ?? logged else {
+      return recorded
+    }
+    let isOfLoop = recorded.seconds(since: logged) <= Double(forgotten) * HealthPolicy.maxRetryGap
+    return isOfLoop ? min(logged, recorded) : recorded
   }
 
   static func crashed(_ facts: ServiceFacts) -> Reason {
