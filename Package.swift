@@ -6,7 +6,9 @@ let lessDebugInformation = ["-Xfrontend", "-gline-tables-only", "-index-ignore-s
 
 // The compiler's checks of its own output take a twelfth of a debug build. A release build keeps them.
 let noSelfChecks = ["-Xfrontend", "-disable-llvm-verify", "-Xfrontend", "-sil-verify-none"]
-let fastDebug = lessDebugInformation + noSelfChecks
+// The hash of each file's LLVM code saves nothing in a first build.
+let noCodeHashes = ["-Xfrontend", "-disable-incremental-llvm-codegen"]
+let fastDebug = lessDebugInformation + noSelfChecks + noCodeHashes
 
 // A third faster from scratch, but only SwiftPM's native build system can compile this way.
 let wholeModule = [
@@ -36,6 +38,10 @@ let checked: [SwiftSetting] =
 
 // Debug information would take a fifth of a release build's time.
 let production = checked + [.unsafeFlags(["-Xfrontend", "-gnone"], .when(configuration: .release))]
+
+// A failed test names its file and line by itself.
+let testSettings: [SwiftSetting] =
+  debugBuild == "debugger" ? checked : checked + [.unsafeFlags(["-Xfrontend", "-gnone"])]
 
 // Installing means building, and the optimiser takes nine tenths of that time. These modules take
 // a few milliseconds of a diagnosis each, and leave loops over a log's bytes to the others.
@@ -79,7 +85,7 @@ func tests(
   .testTarget(
     name: name(of: folder), dependencies: dependencies + ["TestSupport"],
     path: "Tests/Unit/\(folder)", exclude: exclude,
-    swiftSettings: checked)
+    swiftSettings: testSettings)
 }
 
 // Arrows point downwards only; `.ci/run` checks that no file imports what is not declared here.
