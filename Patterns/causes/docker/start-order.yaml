@@ -1,4 +1,4 @@
-title: 'A client connected before its server was ready'
+title: 'A service was contacted before it was ready'
 explanation: >-
   Without a condition, depends_on waits until the container starts, not until the service is ready.
   A client that connects in between fails, and stays down unless it retries or is restarted.

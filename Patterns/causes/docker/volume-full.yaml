@@ -91,7 +91,7 @@ remedy:
       why: before 1.38, a replica does not get the objects that it missed by itself
       command: '{cluster:fill} --yes'
       otherwise: []
-    - do: If nodes have not joined after a minute, let logtriage restart them all with unused IP addresses
+    - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
       when: [weaviate/disk/no-space]
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'

@@ -28,7 +28,7 @@ remedy:
     - do: Wait until all nodes are ready
       why: peers reject the new address of a known node for up to a minute, then accept it automatically
       command: '{cluster:wait}'
-    - do: If nodes have not joined after a minute, let logtriage restart them all with unused IP addresses
+    - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
       otherwise: []

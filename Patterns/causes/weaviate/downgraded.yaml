@@ -48,7 +48,7 @@ remedy:
         - do: Set the image of the nodes back to the version that wrote the data
     - do: Start the nodes
       command: '{cluster:up}'
-    - do: If nodes have not joined after a minute, let logtriage restart them all with unused IP addresses
+    - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
       otherwise: []

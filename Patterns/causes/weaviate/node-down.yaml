@@ -50,18 +50,18 @@ next-check:
 remedy:
   title: Start each node that is down, with its existing volume
   danger:
-    - text: Do not empty its volume, and do not stop another node meanwhile.
+    - text: Do not empty the volume of a node that is down, and do not stop another node meanwhile.
     - unless: [weaviate/api/all-replicated]
-      text: Shards of collections with replication factor 1 exist nowhere else.
+      text: If such a node holds shards of a collection with replication factor 1, they exist nowhere else.
   steps:
     - do: >-
         If `docker stats` shows {weaviate/silent-with-memory-limit} at its memory limit, raise the
         limit in the compose file first
       optional: true
       when: [weaviate/silent-with-memory-limit]
-    - do: Start it
+    - do: Start the containers that are down
       command: '{cluster:up}'
-    - do: Wait until it is ready
+    - do: Wait until they are ready
       why: a node without CLUSTER_JOIN contacts nobody; if it stays alone, another node is restarted
       command: '{cluster:rejoin} --yes {weaviate.missing.services}'
       otherwise: []

@@ -61,7 +61,7 @@ remedy:
             it is set. Each node lists them under latestConfiguration in /v1/cluster/statistics
     - do: Recreate the containers, with the same volumes
       command: '{cluster:up}'
-    - do: If nodes have not joined after a minute, let logtriage restart them all with unused IP addresses
+    - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
       otherwise: []

@@ -83,7 +83,7 @@ remedy:
             RAFT_JOIN on every node
     - do: Start all nodes, with their volumes as they are
       command: '{cluster:up}'
-    - do: If nodes have not joined after a minute, let logtriage restart them all with unused IP addresses
+    - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
       otherwise: []

@@ -130,7 +130,7 @@ rules:
       - 'invalid key size'
     class: setting-invalid
     title: An encryption key has the wrong length
-    meaning: The key is empty, cut off, or in a different encoding than the program expects.
+    meaning: An encryption key in the program's settings is empty, cut off, or in a different encoding than the program expects.
     fix: >-
       If encrypted data exists, restore the complete original key. Otherwise generate one with the length and
       encoding that the error or the program's documentation gives.

@@ -75,7 +75,7 @@ package struct RecentChange: Equatable, Sendable, Codable {
     guard let secondsBefore else {
       let result =
         newStatus.map { "now answers some requests with \($0), as this change asks" }
-        ?? (hasWorkedSince ? "has worked since" : "has logged no success since")
+        ?? (hasWorkedSince ? "has worked since" : "has logged no completed request or job since")
       return "\(what) at \(clock(time)); \(service) \(result)"
     }
     let ofGit = lines.isEmpty ? "" : commit.map { "; commit \($0)" } ?? "; not committed"

@@ -53,8 +53,9 @@ package struct ServiceStates {
     if let (symptom, _) = zip(timeline.symptoms, facts.decisions).first(where: {
       $0.level > .note && $1.rule == SymptomTable.healthCheckRule
     }) {
-      let better = symptom.betterCheck ?? "a check that it accepts"
-      notes.append("logs an error at each health check (use \(better)): \(symptom.text)")
+      let advice =
+        symptom.betterCheck.map { check in "use \(check)" } ?? "correct the check's command"
+      notes.append("logs an error at each health check (\(advice)): \(symptom.text)")
     }
     if facts.endsWithStop, !facts.isDown { notes.append("was stopped at the end of its log") }
     if state == .unknown, timeline.container == nil, !timeline.isAccepted,

@@ -68,6 +68,6 @@ package struct ExposedData {
     let start = "The data of \(name) in \(path) is \(place)."
     return isMountWritten
       ? "\(start) Do not recreate \(name) yet: the mount in the compose file does not have that data."
-      : "\(start) Do not just correct the mount: a new container would start empty."
+      : "\(start) Do not just mount a volume there: a new container would start empty."
   }
 }

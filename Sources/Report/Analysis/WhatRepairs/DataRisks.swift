@@ -29,7 +29,7 @@ struct DataRisks {
         command: nil)
       let others = exposed.map(\.service.service).filter { name in name != data.service.service }
       if !others.isEmpty { risk.explanation += " The same goes for \(others.listed(max: 5))." }
-      risk.explanation += " Copy the data onto the volume first."
+      risk.explanation += " The data must be copied onto that volume first."
       (risk.evidence, risk.isPending, risk.isAboutData) = (data.evidence, data.isMountWritten, true)
       return risk
     }

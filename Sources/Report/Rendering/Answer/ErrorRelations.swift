@@ -58,9 +58,10 @@ extension ErrorList.Entry {
 
   /// Whether it is a plain line that stands next to the first and the last line of the error.
   func isAdjacent(to other: Self) -> Bool {
-    guard service == other.service, isPlainLine, work.allSatisfy(other.work.contains) else {
-      return false
-    }
+    // Many tools begin each line with `Error:`, which is no exception without a stack trace.
+    let isOfTool = id != nil && error.type == "Error" && error.frame == nil
+    guard service == other.service, isPlainLine || isOfTool, work.allSatisfy(other.work.contains)
+    else { return false }
     let pauses = secondsApart(from: other)
     // Without times, only a start between two lines shows that they do not belong together.
     if pauses.isEmpty, isNew != other.isNew { return false }

@@ -104,7 +104,8 @@ struct FixOutline {
     else { return nil }
     let later =
       needed == nil
-      ? "Do not edit yet. A later step sets these values" : "In step \(index + 1), set"
+      ? "Do not edit yet, because other steps must come first. A later step sets these values"
+      : "In step \(index + 1), set"
     let when = index == 0 ? "Set" : later
     let names = services.count > 2 ? "\(services.count) services" : Phrase.list(services)
     return ("\(when) for \(names):", rows)

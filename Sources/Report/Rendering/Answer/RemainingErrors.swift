@@ -39,12 +39,17 @@ struct RemainingErrors {
     unrelated.removeAll(where: isFragment)
   }
 
-  /// The first `count` rows that do not repeat an earlier row of their service.
+  /// The first `count` rows that do not repeat an earlier row.
   static func distinct(_ rows: [ErrorList.Entry], count: Int) -> [ErrorList.Entry] {
     var kept: [ErrorList.Entry] = []
     for row in rows.prefix(maxCompared) where kept.count < count {
       let earlier = kept.filter { other in other.service == row.service }.map(ShownError.init)
-      if original(of: row, among: earlier) == nil { kept.append(row) }
+      // A proxy and its server both log each failed request.
+      let isPassedOn = kept.contains { other in
+        row.responseStatus != nil && other.error == row.error
+          && other.extent.count == row.extent.count
+      }
+      if !isPassedOn, original(of: row, among: earlier) == nil { kept.append(row) }
     }
     return kept
   }

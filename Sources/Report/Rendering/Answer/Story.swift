@@ -131,7 +131,10 @@ struct Story {
     }
     let interruptions = assessment.interruptions.map { incident in
       let started = Phrase.list(incident.outage?.restarted ?? [], max: 3)
-      let reason = started.isEmpty ? "a server was not accepting connections" : "\(started) started"
+      let front = incident.outage?.front ?? incident.root
+      let server = incident.root == front ? "a service behind \(front)" : incident.root
+      let reason =
+        started.isEmpty ? "\(server) was not accepting connections" : "\(started) started"
       let headline = "A short interruption of service while \(reason)"
       return Event(kind: .interruption, incident: incident, headline: headline)
     }

@@ -208,7 +208,8 @@ package struct ErrorTable {
     let words = [
       entry.isNew && !(isInReport && isOfStart) ? "new" : nil,
       entry.isWarning && namesLevel ? "warning" : nil,
-      isOfStart ? "at start-up" : entry.isNew && isInReport ? "since its last start" : nil,
+      isOfStart
+        ? "at start-up" : entry.isNew && isInReport ? "since the service last started" : nil,
     ].compactMap { $0 }
     return words.isEmpty ? "" : "(\(words.joined(separator: " ")))"
   }

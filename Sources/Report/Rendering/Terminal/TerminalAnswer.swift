@@ -30,7 +30,7 @@ struct TerminalAnswer {
       page.blank()
       evidence(of: fault, on: &page)
       if fault.effects.last?.table == nil { page.blank() }
-      advice(for: fault, on: &page)
+      advice(for: fault, after: answer.faults[..<index], on: &page)
       if index == 0, let step = stepWithoutKnownFix { page.remark("next", .note, step) }
       if let note = fault.coincidenceNote { page.remark("note", .note, note) }
     }
@@ -116,7 +116,9 @@ struct TerminalAnswer {
     return diff.first == excerpt.location && diff.dropFirst().first?.first == "-"
   }
 
-  private func advice(for fault: Fault, on page: inout TerminalPage) {
+  private func advice(
+    for fault: Fault, after earlier: ArraySlice<Fault>, on page: inout TerminalPage
+  ) {
     if let check = fault.check {
       page.remark("check", .note, check.why)
       page.verbatim(check.command, indent: 7) { _ in .note }
@@ -141,7 +143,8 @@ struct TerminalAnswer {
       }
     }
     for check in outline.checks { page.remark("check", .note, check) }
-    if !outline.showsCommands, let (sentence, rows) = outline.settings {
+    let isRepeated = earlier.contains { other in other.remedy?.changes == remedy.changes }
+    if !outline.showsCommands, !isRepeated, let (sentence, rows) = outline.settings {
       page.prose(sentence)
       for row in rows { page.prose(row, indent: 4, hang: 6, style: .added) }
     }

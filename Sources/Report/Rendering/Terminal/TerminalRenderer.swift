@@ -70,7 +70,8 @@ package struct TerminalRenderer: Sendable {
       let faults = Array(story.answer.faults.prefix(TerminalAnswer.maxFaults))
       let hasErrors = errors.write(
         besides: faults.isEmpty ? story.shownErrors : faults.flatMap(\.shownErrors), of: faults,
-        told: faults.isEmpty ? story.countedResponses : story.errorsOfPastIncidents,
+        told: story.errorsInNotes
+          + (faults.isEmpty ? story.countedResponses : story.errorsOfPastIncidents),
         command: command("errors", report.selection.map(ViewOptions.of) ?? []), on: &page)
       let hasRows = story.writeActivity(belowErrors: hasErrors, on: &page)
       answer.writeRemarks(on: &page)

@@ -33,8 +33,14 @@ struct TerminalStory {
       guard let line = event.line else { return nil }
       // Below several outages, nothing would show to which one a further line belongs.
       let isExplained = event.incident.cause.isTitle || story.incidents.count > 1
+      // The line of an outage may be the last one of a stack trace, whose group cites another.
+      let group =
+        report.errors.entries.stating(line.evidence)
+        ?? report.errors.entries.first { entry in
+          entry.service == line.service && entry.error.text == line.evidence.text
+        }
       return ShownError(
-        line: line.evidence.text, group: report.errors.entries.stating(line.evidence),
+        line: line.evidence.text, group: group,
         services: [line.service], isExplained: isExplained)
     }
   }
@@ -55,6 +61,16 @@ struct TerminalStory {
             [burst.first.time, burst.last.time].allSatisfy { outage.overlaps($0, nil, within: 1) }
           }
         }
+    }
+  }
+
+  /// The errors that a note below the table quotes, as that of a health check.
+  var errorsInNotes: [ErrorList.Entry] {
+    let notes = answer.remarks.filter { remark in remark.label == .note }.map(\.text)
+    return report.errors.entries.filter { entry in
+      notes.contains { note in
+        note.hasPrefix(entry.service + " ") && note.hasSuffix(": " + entry.error.text)
+      }
     }
   }
 
@@ -95,7 +111,9 @@ struct TerminalStory {
         "note", .note,
         "--verbose also lists \(Phrase.count(events.count - shown.count, "smaller incident"))")
     }
-    if !past.isEmpty, let note = story.interruptionsNote { page.remark("note", .note, note) }
+    if !past.isEmpty, let note = story.interruptionsNote {
+      page.remark("note", .note, note + " --verbose gives their times.")
+    }
     page.blank()
   }
 
@@ -126,11 +144,15 @@ struct TerminalStory {
   /// - Returns: Whether it wrote them; below a list of errors, they must say more than its counts.
   func writeActivity(belowErrors: Bool, on page: inout TerminalPage) -> Bool {
     let rows = report.activity.rows
+    let noted = errorsInNotes
+    let hasRemark = rows.contains { row in
+      row.hasRemark && !noted.contains { entry in row.line?.hasSuffix(entry.error.text) == true }
+    }
     let isOpen = answer.faults.allSatisfy { $0.cause == nil && $0.errors.isEmpty }
     let events = story.periods
     guard isOpen,
       rows.count > 1 && !belowErrors
-        || rows.contains(where: \.hasRemark) && (rows.count > 1 || answer.faults.isEmpty)
+        || hasRemark && (rows.count > 1 || answer.faults.isEmpty)
         || events.contains(where: { $0.outage != nil })
     else { return false }
     page.blank()

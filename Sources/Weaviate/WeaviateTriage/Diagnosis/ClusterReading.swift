@@ -85,6 +85,9 @@ struct ClusterReading {
     if placement.collections.count > rows.count {
       text += " \(placement.collections.count - rows.count) more collections are not shown."
     }
+    if all.contains(where: Self.hasOnlyUpperBound) {
+      text += "\(text.isEmpty ? "" : " ")Weaviate's object counts can be too high."
+    }
     for collection in all.filter(\.objectsDiffer).prefix(3) {
       guard let phrase = collection.comparison?.phrase else { continue }
       text += "\(text.isEmpty ? "" : " ")In \(collection.name), \(phrase)."
@@ -93,17 +96,21 @@ struct ClusterReading {
       Effect(
         text: text,
         table: Effect.Table(
-          columns: ["collection", "replicas", "known to", "stored on", "objects"], rows: rows
+          columns: ["collection", "replicas", "schema on", "stored on", "objects"], rows: rows
         ))
     ]
+  }
+
+  private static func hasOnlyUpperBound(_ collection: Placement.Collection) -> Bool {
+    !collection.areCountsExact && collection.counts.values.contains { count in count > 0 }
   }
 
   private static func counts(of collection: Placement.Collection) -> String {
     let values = Set(collection.counts.values)
     guard let most = values.max() else { return "not counted" }
-    let isBound: Bool = !collection.areCountsExact && most > 0
+    let isBound: Bool = hasOnlyUpperBound(collection)
     guard values.count > 1 else { return isBound ? "at most \(most)" : "\(most)" }
-    let byNode: [String] = collection.counts.sorted(by: <).map { "\($0.key) \($0.value)" }
-    return (isBound ? "at most: " : "") + byNode.joined(separator: ", ")
+    let byNode: [String] = collection.counts.sorted(by: <).map { "\($0.value) on \($0.key)" }
+    return (isBound ? "at most " : "") + byNode.joined(separator: ", ")
   }
 }

@@ -89,6 +89,26 @@ struct RepeatedErrorTests {
     #expect(otherErrors(in: report).contains("ledger sealed"), "\(report)")
   }
 
+  private func failedRequests(atProxy: Int) throws -> Int {
+    var stack = MadeStack()
+    for (service, failures) in [("api", 2), ("proxy", atProxy)] {
+      stack.add(service)
+      for second in 0..<900 {
+        let status = second % 100 == 50 && second / 100 < failures ? 500 : 200
+        stack.log(service, at: second, #"INFO:     10.0.0.1:4000 - "GET /a HTTP/1.1" \#(status)"#)
+      }
+    }
+    return try stack.report().ranges(of: "500 for GET /a").count
+  }
+
+  @Test func requestsThatTwoServicesLogAreListedOnce() throws {
+    #expect(try failedRequests(atProxy: 2) == 1)
+  }
+
+  @Test func aProxyWithFailuresOfItsOwnIsListedToo() throws {
+    #expect(try failedRequests(atProxy: 3) == 2)
+  }
+
   @Test func aTicketFoldsAWrapper() throws {
     let wrapper = "ERROR attempt 2 failed: \(Self.reason)"
     let ticket = try report([(615, wrapper)], option: "--format=markdown")

@@ -246,7 +246,7 @@ struct GoodStateTests {
 
   @Test func aStateWithoutWorkDoesNotReplaceAProvenOne() throws {
     try deploy("= 2", "= 3", exit: nil, log: "listening on :80")
-    #expect(project.report().contains("api has logged no success since"))
+    #expect(project.report().contains("api has logged no completed request or job since"))
     try deploy("= 2", "= 4")
     #expect(project.report().contains("- workers = 2"))
   }
