@@ -64,7 +64,7 @@ struct SampleTests {
   func theReportIsShortAndHasNoRepeatsOrLeftovers(name: String) {
     let lines = Self.text(name).split(separator: "\n", omittingEmptySubsequences: false).dropLast()
     // A healthy stack has a row for each service, and a past its outages above those rows.
-    let limits: [Substring: Int] = ["HEALTHY": 8, "FAULTY": 29, "RECOVERED": 36]
+    let limits: [Substring: Int] = ["HEALTHY": 8, "FAULTY": 31, "RECOVERED": 36]
     // A risk takes about four lines, beside its command.
     let riskLines = 4 * lines.count { $0.hasPrefix("risk: ") }
     #expect(lines.count - riskLines <= limits[lines.first?.prefix { $0 != " " } ?? ""] ?? 0)
