@@ -215,6 +215,11 @@
     reset, wip, clear, purg, prun, reinit, recreat, force, disabl, "off", skip, insecure, trust,
     allow, chmod, root, privileged, sudo, curl, wget, http]
 
+# ExemptingVariable: whole words in the name of a variable that turns a protection off
+- name: advice/exempting-variables
+  words: [allow_anonymous, allow_empty, auth_disabled, disable_auth, disable_security, disable_ssl, disable_tls, insecure,
+    no_auth, no_verify, noauth, skip_tls, skip_verify, unauthenticated, unsafe]
+
 # ContainerChanges
 - name: files/disposable-paths
   words: [/run, /dev, /var/run, /var/lock, /var/cache, /sbin/docker-init,

@@ -34,6 +34,19 @@ struct AdviceChoice {
     over own: Remedy?, comparison: StackComparison? = nil,
     edited: (Remedy) -> RemedyPlanner.Result = { remedy in RemedyPlanner.Result(remedy: remedy) }
   ) -> Outcome {
+    let outcome = mostSpecific(over: own, comparison: comparison, edited: edited)
+    guard case .remedy(var result) = outcome, result.remedy.beginsWithProse,
+      cause.score.failureClass == .settingMissing
+    else { return outcome }
+    let found = scope.found
+    let names = found["variable", default: []] + found["setting", default: []]
+    names.lazy.compactMap(ExemptingVariable.init).first?.addDanger(to: &result.remedy)
+    return .remedy(result)
+  }
+
+  private func mostSpecific(
+    over own: Remedy?, comparison: StackComparison?, edited: (Remedy) -> RemedyPlanner.Result
+  ) -> Outcome {
     guard let written = remedyOfRule(replacing: own) ?? own else { return .undecided(nil) }
     var result = edited(written)
     guard let comparison, result.remedy.beginsWithProse else { return .remedy(result) }
