@@ -1,7 +1,11 @@
 title: 'The server accepts only local connections'
-explanation: >-
-  A program that listens on 127.0.0.1 (localhost) can be reached only from its own container.
-  Connections from other containers and through published ports are refused.
+explanation:
+  - when: [redis/protected-mode]
+    text: In protected mode, a Redis without a password accepts connections only from its own container.
+  - unless: [redis/protected-mode]
+    text: >-
+      A program that listens on 127.0.0.1 (localhost) can be reached only from its own container.
+      Connections from other containers and through published ports are refused.
 class: listens-elsewhere
 evidence:
   - {finding: container/published-port-on-loopback, decisive: true}
@@ -19,9 +23,12 @@ requires:
   - [container/peer-listens-on-loopback, container/published-port-on-loopback, container/peer-refuses, redis/protected-mode, app/refused, nginx/upstream-refused]
 risk-when:
   - finding: check/published-port-on-loopback
-    explanation: 'the program listens only on 127.0.0.1 inside the container, so the host cannot reach its published port'
+    explanation: >-
+      {check/published-port-on-loopback} listens only on 127.0.0.1 inside the container, so the host cannot reach its
+      published port
   - finding: compose/listens-on-loopback
-    explanation: 'the service is configured to listen only on 127.0.0.1, which other containers cannot reach'
+    explanation: >-
+      {compose/listens-on-loopback} is configured to listen only on 127.0.0.1, which other containers cannot reach
 leads-to:
   - docker/dependency-down
   - app/unhandled-error
@@ -34,12 +41,16 @@ remedy:
   steps:
     - do: 'Make the service listen on 0.0.0.0. The setting is usually called HOST, --host, BIND or listen_addresses'
       unless: [redis/protected-mode]
-    - do: 'Give Redis a password with --requirepass, and set it in the clients. Protected mode then accepts them'
+    - do: 'Give Redis a password with --requirepass, and set the same password in its clients'
+      when: [redis/protected-mode]
+    - do: 'Recreate Redis and its clients'
       when: [redis/protected-mode]
     - do: 'Recreate {peer.service}'
+      unless: [redis/protected-mode]
       operation: recreate
       of: peer
       otherwise:
         - do: 'Recreate {service}'
+          unless: [redis/protected-mode]
           operation: recreate
 source: 'see the sources of its signatures and checks'
