@@ -95,7 +95,7 @@ rules:
     fix: Use resolver 127.0.0.11 valid=10s inside Docker networks.
     source: nginx/nginx src/event/ngx_event_openssl_stapling.c @3f6f7824
   - match: 'client intended to send too large body: {} bytes'
-    class: setting-invalid
+    class: limit-reached
     object: client_max_body_size
     meaning: An upload is larger than allowed; visitors see 413.
     fix: Set client_max_body_size 100m; in the server block.

@@ -22,23 +22,52 @@ struct PeriodCauses {
       !ended.contains { explains($0, incident) }
     }
     let told = joiningCrashesOfClients(explained)
-    let others = ended.withStopsLast.compactMap { cause -> Incident? in
-      let symptoms = cause.supporting.flatMap(base.findings.all).filter { finding in
-        finding.kind == .log && finding.severity >= .warning
-      }
-      guard !addsNoIncident(cause, symptoms, to: told) else { return nil }
-      // A setting of some other service does not make that service the root.
-      let subjects = cause.subjects.filter { subject in subject.kind == .service }.map(\.name)
-      let root =
-        cause.service ?? subjects.first(where: symptoms.map(\.service).contains) ?? subjects.first
-      let isEcho =
-        cause.isEcho && base.health.outages.contains { $0.meets(cause.first, cause.last, of: root) }
-      return isEcho || told.contains { $0.cause.id == cause.id }
-        ? nil : cause.incident(at: root ?? "")
+    let others = ended.withStopsLast.compactMap { cause in
+      isConsequence(cause, ofOneOf: ended) ? nil : incident(of: cause, besides: told)
     }
     // The errors of clients outlast the crash of their server, which stays first.
     guard told.contains(where: { $0.outage != nil }) else { return told + others }
     return (told + others).sorted { $0.until?.nanoseconds ?? .max > $1.until?.nanoseconds ?? .max }
+  }
+
+  /// The incident that only an ended cause shows; nil if a known incident accounts for it.
+  private func incident(of cause: FoundCause, besides known: [Incident]) -> Incident? {
+    let errors = loggedErrors(of: cause)
+    guard !addsNoIncident(cause, errors, to: known) else { return nil }
+    // A setting of some other service does not make that service the root.
+    let subjects = cause.subjects.filter { subject in subject.kind == .service }.map(\.name)
+    let root =
+      cause.service ?? subjects.first(where: errors.map(\.service).contains) ?? subjects.first
+    let isEcho =
+      cause.isEcho && base.health.outages.contains { $0.meets(cause.first, cause.last, of: root) }
+    let isKnown = known.contains { incident in
+      // One crash has one cause, however many causes its error supports.
+      let isSameCrash =
+        incident.kind == .down && incident.root == root && incident.cause.isTitle
+        && !cause.isAboutStop && errors.map(\.id).allSatisfy(incident.cause.evidence.contains)
+        && incident.overlaps(cause.first, nil) && incident.overlaps(cause.last, nil)
+      return isSameCrash || incident.cause.id == cause.id
+    }
+    return isEcho || isKnown ? nil : cause.incident(at: root ?? "")
+  }
+
+  private func loggedErrors(of cause: FoundCause) -> [Finding] {
+    cause.supporting.flatMap(base.findings.all).filter { finding in
+      finding.kind == .log && finding.severity >= .warning
+    }
+  }
+
+  /// Whether another cause leads to this one, and rests on all of its errors.
+  private func isConsequence(_ cause: FoundCause, ofOneOf others: [FoundCause]) -> Bool {
+    let errors = loggedErrors(of: cause).map(\.id)
+    func leads(from first: FoundCause, to second: FoundCause) -> Bool {
+      library.cause(first.id)?.leadsTo.contains(second.id) == true
+    }
+    return !errors.isEmpty
+      && others.contains { other in
+        leads(from: other, to: cause) && !leads(from: cause, to: other)
+          && errors.allSatisfy(other.supporting.contains)
+      }
   }
 
   /// Makes a client's crashes a part of its server's outage, if they lie in it and have its cause.
@@ -185,7 +214,7 @@ extension Outage {
   fileprivate func explanation(in incident: Incident) -> String {
     let (root, basis) = (incident.root, incident.basis)
     guard countsRequests || (root != front && [.named, .ended].contains(basis)) else {
-      let errors = "\(front) logged an error \(failures.count) times"
+      let errors = "\(front) logged \(Phrase.count(failures.count, "error"))"
       return root == front ? errors : "\(errors), probably because of \(root)"
     }
     if basis == .restarted, restarted.count > 1 {
