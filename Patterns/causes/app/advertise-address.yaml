@@ -14,7 +14,9 @@ requires:
   - kafka/advertised-unreachable
 risk-when:
   - finding: compose/kafka-advertises-localhost
-    explanation: 'the broker advertises localhost, so each client connects to its own container'
+    explanation: >-
+      {compose/kafka-advertises-localhost} advertises localhost, so each client connects to its own container;
+      advertise the service name instead
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

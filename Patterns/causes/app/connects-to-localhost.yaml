@@ -12,7 +12,9 @@ requires:
   - [container/peer-is-self, app/refused]
 risk-when:
   - finding: compose/localhost-peer
-    explanation: 'a setting uses localhost as the address of another service'
+    explanation: >-
+      A setting of {compose/localhost-peer} uses localhost as the address of another service; use the name of that
+      service
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -36,7 +36,7 @@ refuted-by:
     because: "the kernel killed it at the container's memory limit"
 risk-when:
   - finding: compose/heap-small
-    explanation: 'the runtime has a low heap limit'
+    explanation: 'The heap limit of {compose/heap-small} is low; raise it if the program runs out of memory'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -24,7 +24,7 @@ refuted-by:
     because: 'the service receives the requests, and answers them with an error'
 risk-when:
   - finding: compose/peer-port-differs
-    explanation: 'a setting has a port that the service does not listen on'
+    explanation: 'A setting of {compose/peer-port-differs} has a port that the service does not listen on'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -19,7 +19,9 @@ requires:
   - prometheus/config-missing
 risk-when:
   - finding: compose/bind-source-missing
-    explanation: 'the source of a bind mount does not exist; at the next start Docker will create a folder there'
+    explanation: >-
+      {compose/bind-source-missing} mounts {compose/bind-source-missing:source}, which was not found; if it is missing
+      at the next start, Docker will create a folder there
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -25,7 +25,9 @@ requires:
   - haproxy/cannot-bind
 risk-when:
   - finding: compose/cap-drop-needed
-    explanation: 'a capability that the image needs is dropped'
+    explanation: >-
+      cap_drop removes {compose/cap-drop-needed:missing} from {compose/cap-drop-needed}, whose image needs that to
+      start
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

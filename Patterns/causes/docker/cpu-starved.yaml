@@ -19,7 +19,7 @@ requires:
   - [container/healthcheck-timeout, python/worker-timeout, nginx/upstream-timeout, etcd/slow, app/slow-peer, app/unreachable, weaviate/raft/heartbeat-failed, weaviate/gossip/suspect, weaviate/api/deadline, php/time-limit, haproxy/check-timeout, postgres/checkpoints-too-frequent]
 risk-when:
   - finding: compose/cpu-limit-low
-    explanation: 'the CPU limit is very low'
+    explanation: 'The CPU limit of {compose/cpu-limit-low} is very low; raise it if the service is slow'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -32,9 +32,12 @@ requires:
   - [python/variable-missing, python/settings-missing, app/variable-missing, shell/variable-missing, go/variable-missing, ruby/variable-missing, java/placeholder-missing, kafka/cluster-id-missing, postgres/password-not-set, mariadb/password-not-set, container/crashes, container/start-env-file-missing]
 risk-when:
   - finding: compose/variable-unset
-    explanation: 'a variable of the compose file has no value'
+    explanation: >-
+      The compose file uses {compose/variable-unset:variable}, but no value was found; add it to .env if it is needed
   - finding: container/variable-not-set
-    explanation: 'Compose replaced an unset variable with an empty string'
+    explanation: >-
+      Compose found no value for {container/variable-not-set:variable} and used an empty string; add it to .env if it
+      is needed
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -28,9 +28,11 @@ refuted-by:
     because: 'the health check uses the same port as the other settings'
 risk-when:
   - finding: compose/healthcheck-command-missing
-    explanation: 'the health check calls a program that the image does not have'
+    explanation: >-
+      The health check of {compose/healthcheck-command-missing} calls {compose/healthcheck-command-missing:program},
+      which the image does not have
   - finding: compose/healthcheck-port-differs
-    explanation: 'the health check uses a port that the service does not listen on'
+    explanation: 'The health check of {compose/healthcheck-port-differs} uses a port that the service does not listen on'
 leads-to:
   - docker/dependency-down
 explains:

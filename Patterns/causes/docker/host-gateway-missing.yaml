@@ -11,7 +11,8 @@ requires:
   - container/peer-host-gateway
 risk-when:
   - finding: compose/host-docker-internal
-    explanation: 'host.docker.internal is not defined on Linux without extra_hosts'
+    explanation: >-
+      {compose/host-docker-internal} uses host.docker.internal, which is not defined on Linux without extra_hosts
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

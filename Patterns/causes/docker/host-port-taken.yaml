@@ -14,9 +14,13 @@ requires:
   - docker/driver-failed
 risk-when:
   - finding: compose/host-port-twice
-    explanation: 'two services publish the same host port'
+    explanation: >-
+      {compose/host-port-twice} and {compose/host-port-twice:other} publish the same host port, so only one of them
+      can run at a time
   - finding: compose/replicas-fixed-port
-    explanation: 'several replicas publish the same host port'
+    explanation: >-
+      The replicas of {compose/replicas-fixed-port} share one host port or container name, so only one of them can
+      start
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

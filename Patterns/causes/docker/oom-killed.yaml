@@ -20,11 +20,16 @@ requires:
   - docker/kernel-oom
 risk-when:
   - finding: container/memory-limit-once-reached
-    explanation: 'a process was killed at the memory limit at some time since the container started'
+    explanation: >-
+      A process of {container/memory-limit-once-reached} was killed at the memory limit at some time since the
+      container started
   - finding: compose/heap-above-memory-limit
-    explanation: "the heap limit of the runtime is higher than the container's memory limit"
+    explanation: >-
+      The heap limit of {compose/heap-above-memory-limit} is higher than the container's memory limit; lower the first
+      or raise the second
   - finding: compose/redis-limit-without-maxmemory
-    explanation: "Redis has no maxmemory to keep it below the container's memory limit"
+    explanation: >-
+      {compose/redis-limit-without-maxmemory} has no maxmemory to keep Redis below the container's memory limit
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

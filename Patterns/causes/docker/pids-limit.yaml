@@ -22,7 +22,9 @@ requires:
   - app/pids-limit
 risk-when:
   - finding: compose/pids-limit-low
-    explanation: 'the limit of processes and threads is low'
+    explanation: >-
+      {compose/pids-limit-low} may run only {compose/pids-limit-low:limit} processes and threads; raise pids_limit if
+      it needs more
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

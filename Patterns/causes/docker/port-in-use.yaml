@@ -33,7 +33,9 @@ refuted-by:
     because: 'the data port and the gossip port of one node are the same'
 risk-when:
   - finding: compose/port-in-use-shared-namespace
-    explanation: 'two services share a network and a port'
+    explanation: >-
+      {compose/port-in-use-shared-namespace} and {compose/port-in-use-shared-namespace:other} share a network
+      namespace and a port, so only one of them can listen on it
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

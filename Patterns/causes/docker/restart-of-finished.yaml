@@ -10,7 +10,7 @@ requires:
   - container/restart-loop-exit-zero
 risk-when:
   - finding: compose/restart-of-one-shot
-    explanation: 'a one-shot command has a restart policy'
+    explanation: '{compose/restart-of-one-shot} runs a one-off command, which its restart policy repeats endlessly'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -30,7 +30,7 @@ refuted-by:
     because: 'the service exists on another network'
 risk-when:
   - finding: compose/host-unknown
-    explanation: 'a setting has a host name that is not a service of this stack'
+    explanation: 'A setting of {compose/host-unknown} has a host name that is not a service of this stack'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -14,7 +14,7 @@ requires:
   - app/shm-small
 risk-when:
   - finding: compose/shm-small
-    explanation: '/dev/shm is smaller than the default'
+    explanation: '/dev/shm of {compose/shm-small} is smaller than the default; raise shm_size'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -20,7 +20,7 @@ over-when:
   - container/running
 risk-when:
   - finding: compose/stop-signal-kill
-    explanation: 'the service is stopped with SIGKILL'
+    explanation: '{compose/stop-signal-kill} is stopped with SIGKILL (stop_signal), so it cannot shut down cleanly'
 leads-to:
   - docker/dependency-down
   - weaviate/unclean-shutdown

@@ -30,7 +30,7 @@ requires:
   - container/start-no-space
 risk-when:
   - finding: check/disk-nearly-full
-    explanation: 'a file system that the service writes to is nearly full'
+    explanation: 'The file system at {check/disk-nearly-full:mount} in {check/disk-nearly-full} is nearly full'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

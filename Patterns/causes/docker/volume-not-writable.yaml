@@ -54,9 +54,8 @@ requires:
   - weaviate/runtime/permission-denied
 risk-when:
   - finding: compose/data-volume-read-only
-    explanation: 'the data volume is mounted read-only'
-  - finding: compose/read-only-root
-    explanation: 'the root file system is read-only, and the image writes to a folder that is not on a volume'
+    explanation: >-
+      The data volume of {compose/data-volume-read-only} is mounted read-only, so the service cannot store anything
 refuted-by:
   - finding: redis/saves-into-system-folder
     because: 'an attacker set that folder; Redis should not write there'

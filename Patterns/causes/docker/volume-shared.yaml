@@ -26,7 +26,8 @@ requires:
   - prometheus/already-running
 risk-when:
   - finding: compose/volume-shared
-    explanation: 'several services write to one volume'
+    explanation: >-
+      {compose/volume-shared} keeps its data on the same volume as another service, which can damage that data
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

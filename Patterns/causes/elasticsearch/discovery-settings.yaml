@@ -14,7 +14,9 @@ requires:
   - elasticsearch/discovery-settings
 risk-when:
   - finding: compose/elasticsearch-discovery-unset
-    explanation: 'neither single-node nor seed hosts are set'
+    explanation: >-
+      {compose/elasticsearch-discovery-unset} has neither discovery.type=single-node nor discovery.seed_hosts, and may
+      refuse to start
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -15,9 +15,10 @@ requires:
   - etcd/initial-cluster-mismatch
 risk-when:
   - finding: compose/etcd-initial-cluster
-    explanation: 'a member''s own name is not in its member list'
+    explanation: 'The name or peer URL of {compose/etcd-initial-cluster} does not match its initial cluster list'
   - finding: compose/etcd-initial-cluster-differs
-    explanation: 'the members have different member lists'
+    explanation: >-
+      The initial cluster list of {compose/etcd-initial-cluster-differs} differs from that of the other members
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

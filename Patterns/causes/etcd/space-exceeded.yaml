@@ -12,7 +12,9 @@ requires:
 over-when: [etcd/alarm-disarmed]
 risk-when:
   - finding: compose/etcd-quota-small
-    explanation: 'the backend quota is small'
+    explanation: >-
+      The storage quota of {compose/etcd-quota-small} (quota-backend-bytes) is small; etcd refuses writes when it is
+      reached
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -27,7 +27,9 @@ refuted-by:
     because: 'PostgreSQL refuses the connection for lack of TLS, not for the password'
 risk-when:
   - finding: compose/credentials-differ
-    explanation: 'a client''s password differs from the one in PostgreSQL''s settings'
+    explanation: >-
+      The user or password in the settings of {compose/credentials-differ} differs from the one in its server's
+      settings
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

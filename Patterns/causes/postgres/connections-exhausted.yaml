@@ -12,7 +12,8 @@ requires:
   - postgres/too-many-clients
 risk-when:
   - finding: compose/connection-pool-above-max
-    explanation: 'the pools of the clients together are larger than max_connections'
+    explanation: >-
+      The clients' connection pools together are larger than max_connections of {compose/connection-pool-above-max}
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

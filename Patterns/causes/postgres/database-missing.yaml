@@ -21,7 +21,7 @@ requires:
   - postgres/database-asked-in-vain
 risk-when:
   - finding: compose/database-name-differs
-    explanation: 'a client uses a different database name than PostgreSQL creates'
+    explanation: '{compose/database-name-differs} uses a different database name than PostgreSQL creates'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -14,7 +14,7 @@ requires:
   - postgres/password-not-set
 risk-when:
   - finding: compose/database-password-unset
-    explanation: 'no database password is set; PostgreSQL will not start on an empty volume'
+    explanation: '{compose/database-password-unset} has no database password, so it will not start on an empty volume'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

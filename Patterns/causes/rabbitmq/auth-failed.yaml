@@ -15,7 +15,7 @@ requires:
   - rabbitmq/vhost-refused
 risk-when:
   - finding: compose/rabbitmq-guest-remote
-    explanation: 'guest may only log in from the container itself'
+    explanation: '{compose/rabbitmq-guest-remote} logs in as guest, which RabbitMQ allows only from its own container'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -13,7 +13,9 @@ requires:
   - rabbitmq/cookie-mismatch
 risk-when:
   - finding: compose/rabbitmq-cookie-differs
-    explanation: 'the nodes have different Erlang cookies'
+    explanation: >-
+      {compose/rabbitmq-cookie-differs} and {compose/rabbitmq-cookie-differs:peer} have different Erlang cookies, so
+      they cannot form a cluster
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

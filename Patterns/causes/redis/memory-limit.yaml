@@ -12,7 +12,8 @@ requires:
   - redis/memory-limit
 risk-when:
   - finding: compose/redis-noeviction
-    explanation: 'at maxmemory Redis will refuse writes'
+    explanation: >-
+      {compose/redis-noeviction} will refuse writes when it reaches maxmemory, because it may not delete any key
 leads-to:
   - docker/dependency-down
   - app/unhandled-error
