@@ -102,7 +102,7 @@ struct RecentActivity {
     return counts
   }
 
-  /// `, 3 failed; the last 6 to POST /login got 403`.
+  /// `, 3 failed; POST /login got 403 the last 6 times`.
   private func outcome(_ counts: IntervalCounts.Counts, _ activity: Activity) -> String {
     let failed = counts.failed > 0 ? "\(Phrase.number(counts.failed)) failed" : "none failed"
     let refused = counts.refused > 0 ? ", \(Phrase.number(counts.refused)) rejected (4xx)" : ""
@@ -123,10 +123,9 @@ struct RecentActivity {
         ![.loginRequired, .notFound].contains(last.kind)
       else { return nil }
       let isUniform = route.responses.count { $0.outcome != .done } == 1
-      let which =
-        isUniform && burst.count > 1 ? "the last \(Phrase.number(burst.count))" : "the last"
+      let times = isUniform && burst.count > 1 ? Phrase.count(burst.count, "time") : "time"
       let answer = last.outcome == .abandoned ? "no answer" : String(last.status)
-      return (burst.count, "\(which) to \(route.text) got \(answer)")
+      return (burst.count, "\(route.text) got \(answer) the last \(times)")
     }
     return runs.max { $0.count < $1.count }?.text
   }

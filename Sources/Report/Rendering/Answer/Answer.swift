@@ -100,12 +100,14 @@ struct Answer {
   /// What to do if whole logs show neither a fault nor that the stack works.
   private static func stepAfterInconclusiveLogs(_ report: TriageReport) -> [Remark] {
     guard report.assessment.verdict == .unknown, report.selection == nil,
-      report.assessment.caveats.isEmpty, report.errors.records > 0,
+      report.assessment.caveats.isEmpty,
       !report.coverage.contains(Coverage("inspect", .present))
     else { return [] }
+    let reproduce =
+      report.errors.records > 0
+      ? "If something does not work, reproduce it" : "The input has no log lines. Start the stack"
     let step =
-      "If something does not work, reproduce it, then run logtriage without arguments in the "
-      + "folder of the compose file."
+      "\(reproduce), then run logtriage without arguments in the folder of the compose file."
     return [Remark(label: .next, text: step)]
   }
 

@@ -42,7 +42,7 @@ enum DecidingWords {
     let message = all.drop(while: isTime)
     let words = message.isEmpty ? all[...] : message
     let whole = words.joined(separator: " ")
-    guard DisplayWidth.of(whole) > width else { return whole }
+    guard DisplayWidth.of(whole) > width else { return withoutEnvelope(whole) }
     if let answer = serverAnswer(in: whole) {
       let text = of(answer, keywords: keywords, objects: objects, width: width - 1)
       return text.first == "…" ? text : "…" + text
@@ -66,8 +66,13 @@ enum DecidingWords {
 
   /// Returns the start of an error; wrapped errors end with their reason, so they keep that too.
   static func of(_ error: LoggedError, width: Int) -> String {
-    let text = SanitizedText.line(LogExcerpt.flattened(error.text))
-    guard DisplayWidth.of(text) > width else { return text }
+    var text = SanitizedText.line(LogExcerpt.flattened(error.text))
+    // Ruby repeats the type of an exception after its message.
+    if let type = error.type, text.hasPrefix(type), text.hasSuffix(" (\(type))") {
+      text.removeLast(type.count + 3)
+    }
+    guard DisplayWidth.of(text) > width else { return withoutEnvelope(text) }
+    if let warning = pythonWarning(in: text) { return Wrapping.cutAfterWord(warning, width: width) }
     if let answer = serverAnswer(in: text) {
       let type = Wrapping.cut(String(text.prefix { $0 != ":" }), width: width / 2) + ": … "
       return type
@@ -79,6 +84,24 @@ enum DecidingWords {
     let reason = joint.map { " " + text[$0.upperBound...] } ?? ""
     let end = 4 * DisplayWidth.of(reason) <= 3 * width ? reason : ""
     return Wrapping.cutAfterWord(text, width: width - DisplayWidth.of(end)) + end
+  }
+
+  /// The message of `/lib/x.py:64: UserWarning: …`, whose path alone would fill a row.
+  private static func pythonWarning(in text: String) -> String? {
+    let words = text.split(separator: " ", maxSplits: 2)
+    guard words.count == 3, words[0].contains(".py:"), words[1].hasSuffix("Warning:") else {
+      return nil
+    }
+    return "\(words[1]) \(words[2])"
+  }
+
+  /// Replaces the JSON in `422: {"error":[{"message":"…"}]}` by its message, if it has only one.
+  private static func withoutEnvelope(_ text: String) -> String {
+    let (opening, closing) = (#"{"error":[{"message":""#, #""}]}"#)
+    guard let start = text.firstRange(of: opening), text[start.upperBound...].hasSuffix(closing)
+    else { return text }
+    let message = text[start.upperBound...].dropLast(closing.count)
+    return message.contains(#""message""#) ? text : "\(text[..<start.lowerBound])… \(message)"
   }
 
   /// The message of a server that a client's error passes on, behind words that say nothing.

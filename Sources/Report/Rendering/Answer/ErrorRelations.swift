@@ -76,8 +76,9 @@ extension ErrorList.Entry {
 
   /// Whether it is no message by itself: a heading, a bare level, or a piece of printed data.
   var isFragment: Bool {
+    if code == nil, error.text.lowercased() == "error" { return true }
     guard isPlainLine, let last = error.message.last else { return false }
-    if last == ":" || error.message.lowercased() == "error" { return true }
+    if last == ":" { return true }
     return ",]})".contains(last) && !ErrorWords(error.message).isSentence
   }
 

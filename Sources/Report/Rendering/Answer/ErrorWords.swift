@@ -16,10 +16,12 @@ struct ErrorWords {
 
   init(_ message: String) {
     let parts = message.lowercased().utf8.split(whereSeparator: Self.separators.contains)
-    words = parts.suffix(Self.maxWords).compactMap { part in
+    let all: [String] = parts.suffix(Self.maxWords).compactMap { part in
       let end = part.lastIndex { byte in !Self.punctuation.contains(byte) }
       return end.map { end in String(decoding: part[...end], as: UTF8.self) }
     }
+    // Ruby repeats the type of an exception after its message.
+    words = all.count > 1 && all.first == all.last ? all.dropLast() : all
   }
 
   /// Whether it has enough words to mean something without the lines around it.

@@ -17,6 +17,7 @@ extension Fault {
     var distinct: [Quote] = []
     for var quote in quotes {
       quote.group = entries.stating(quote.evidence)
+      if distinct.isEmpty { quote.replaceByException(among: entries) }
       guard !distinct.contains(where: quote.repeats),
         !distinct.contains(where: quote.endedLongBefore)
       else { continue }
@@ -78,7 +79,8 @@ extension Fault {
         start[..<end.lowerBound].count { character in character == "\"" }.isMultiple(of: 2)
       }
     // A wrapped error has its reason after its last colon, and the headline must keep that.
-    guard let end = ends.first, !whole[end.upperBound...].contains(": "), !whole.contains("{")
+    guard let end = ends.first, !whole.contains("{"),
+      !whole[end.upperBound...].replacing(": http", with: " ").contains(": ")
     else {
       return (DecidingWords.of(error, width: shortenedError), nil)
     }
@@ -97,6 +99,19 @@ extension Fault {
 
 extension Fault.Quote {
   private static let maxSecondsApart = 600.0
+  /// Lines that end with so many equal letters give the same reason.
+  private static let lettersOfReason = 60
+
+  /// Replaces a logger's line by the exception that it passes on, which has the place in the code.
+  fileprivate mutating func replaceByException(among entries: [ErrorList.Entry]) {
+    guard let line = group, line.code == nil, line.error.type == nil, evidence.around == nil
+    else { return }
+    let exception = entries.first { entry in
+      entry.code != nil && entry.error.type != nil && entry.isWarning == line.isWarning
+        && line.isWrapper(of: entry) && line.isSimultaneous(with: entry)
+    }
+    if let exception { (evidence, group) = (exception.sample, exception) }
+  }
 
   /// Whether it is another service's error that had ended long before that of an earlier quote.
   fileprivate func endedLongBefore(_ earlier: Self) -> Bool {
@@ -118,6 +133,13 @@ extension Fault.Quote {
       ShownError(row: known).isRepeated(by: group, words: ErrorWords(group.error.text))
     {
       return true
+    }
+    if group?.service == known.service {
+      let ending = Prose.letters(evidence.text).suffix(Self.lettersOfReason)
+      let hasSameEnding =
+        ending.count == Self.lettersOfReason
+        && Prose.letters(earlier.evidence.text).hasSuffix(ending)
+      if hasSameEnding || group != known && group?.error.text == known.error.message { return true }
     }
     let message = group == known ? evidence.text : group?.error.message ?? evidence.text
     return earlier.evidence.text.overlaps(message: known.error.message)

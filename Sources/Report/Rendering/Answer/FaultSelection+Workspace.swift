@@ -46,7 +46,10 @@ extension Fault {
 extension TriageReport {
   /// Where a reader finds a line: in its file, or for a running stack by service and time.
   func citation(_ evidence: Evidence) -> String {
-    guard isLive, let source = Self.liveSource(evidence.source) else { return evidence.location }
+    guard let source = Self.liveSource(evidence.source) else { return evidence.location }
+    // The name of a bundle's own file does not say what it holds.
+    let isOfEngine = evidence.line == nil && !evidence.source.hasPrefix("logs/")
+    guard isLive else { return evidence.location + (isOfEngine ? " (\(source))" : "") }
     return source + (evidence.time.map { ", \(Phrase.clock($0).dropFirst(11)) UTC" } ?? "")
   }
 

@@ -46,7 +46,12 @@ struct FaultSelection {
       faults[0].facts.append(remark)
     }
     faults[0].effects = assessment.effects
-    faults[0].check = assessment.nextCheck.flatMap { Self.decides($0, faults[0]) ? $0 : nil }
+    if let check = assessment.nextCheck {
+      let index = faults.firstIndex { fault in
+        fault.cause.map { cause in check.separates.contains(cause.id) } ?? false
+      }
+      if Self.decides(check, faults[index ?? 0]) { faults[index ?? 0].check = check }
+    }
     for index in faults.indices {
       let root = faults[index].cause?.incident ?? faults[index].services.first
       let (status, line) = (root.flatMap { statuses[$0] }, root.flatMap { decisive[$0]?.first })

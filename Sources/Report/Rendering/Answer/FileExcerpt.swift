@@ -33,10 +33,13 @@ struct FileExcerpt: Equatable {
     let own = all.filter { isRepeated && "\($0.file):\($0.line)" == cited }
     let wrong = own + all.filter { !own.contains($0) }
     let edits = wrong.prefix(own.isEmpty ? maxLines : 1).map(withWholePath)
+    // A reader who edits at once would skip the steps that protect the data.
+    let firstStep = remedy?.steps.first { step in step.kind != .optional }
+    let isLater = remedy?.isClusterRepair == true && firstStep?.appliesEdits == false
     guard edits.isEmpty else {
       var excerpts = byFile(
         edits.enumerated().map { index, edit in
-          let change = change(of: edit)
+          let change = change(of: edit, isLater: isLater)
           // A note such as `api listens on 5000` already has the new value.
           // The pseudonym of a secret, `<password-2>`, tells a reader nothing.
           let isHidden = edit.new.hasPrefix("<") && edit.new.hasSuffix(">")
@@ -81,7 +84,10 @@ struct FileExcerpt: Equatable {
     }
   }
 
-  private static func change(of edit: Remedy.Edit) -> String {
+  private static func change(of edit: Remedy.Edit, isLater: Bool) -> String {
+    if isLater {
+      return "a later step " + (edit.new.isEmpty ? "removes this" : "changes this to \(edit.new)")
+    }
     guard !edit.new.isEmpty else { return "remove this" }
     // For `./data:/data:ro`, write "remove :ro" instead of "should be data".
     if edit.old.hasPrefix(edit.new + ":") { return "remove " + edit.old.dropFirst(edit.new.count) }

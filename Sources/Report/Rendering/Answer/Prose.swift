@@ -47,7 +47,9 @@ enum Prose {
   static func withoutLeadIn(_ sentence: String, of headline: String) -> String {
     guard let colon = sentence.firstRange(of: ": ") else { return sentence }
     let isRepeated = headline.hasPrefix(sentence[..<colon.upperBound])
-    return isRepeated ? String(sentence[colon.upperBound...]) : sentence
+    guard isRepeated else { return sentence }
+    let rest = sentence[colon.upperBound...]
+    return (rest.hasPrefix("exit status ") ? "It ended with " : "") + rest
   }
 
   /// The words of some titles that are long enough to carry meaning.

@@ -59,8 +59,10 @@ package struct ErrorTable {
     if !rows.isEmpty { page.blank() }
     write(rows, title: quoted.isEmpty ? "Errors" : "Other errors", isWhole: false, on: &page)
     guard !rest.isEmpty else { return true }
-    var more = Phrase.count(rest.count, "more message")
-    if rest.allSatisfy(\.isWarning) { more = Phrase.count(rest.count, "other warning") }
+    let (adjective, noun) =
+      rest.allSatisfy(\.isWarning) ? ("other", "warning") : ("more", "message")
+    let isNothingShown = rows.isEmpty && quoted.isEmpty
+    let more = Phrase.count(rest.count, isNothingShown ? noun : "\(adjective) \(noun)")
     page.line(
       [("To list \(more): ", .faint), (SanitizedText.line(command), .plain)],
       indent: rows.isEmpty ? 0 : 2)

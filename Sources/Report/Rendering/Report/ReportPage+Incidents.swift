@@ -145,7 +145,7 @@ extension ReportPage {
       rows.isEmpty ? [] : [.details(summary: summary, table.blocks(of: rows, isWhole: isWhole))]
     }
     let errors = entries.dropFirst().filter { entry in !entry.isWarning }
-    let original = isWhole || first.isWarning ? [] : [ShownError(row: first)]
+    let original = first.isWarning ? [] : [ShownError(row: first)]
     // The table gives one row to an error that several services share.
     let repeated = RemainingErrors(errors, besides: original).repeated.filter { $0.id != first.id }
     let shown = [first] + errors.filter { entry in !repeated.contains(entry) }

@@ -30,7 +30,11 @@ struct TerminalStory {
   /// The errors that the outages quote.
   var shownErrors: [ShownError] {
     story.periods.compactMap { event in
-      guard let line = event.line else { return nil }
+      guard let line = event.line else {
+        return error(during: event).map { entry in
+          ShownError(line: nil, group: entry, services: [entry.service], isExplained: true)
+        }
+      }
       // Below several outages, nothing would show to which one a further line belongs.
       let isExplained = event.incident.cause.isTitle || story.incidents.count > 1
       // The line of an outage may be the last one of a stack trace, whose group cites another.
@@ -42,6 +46,19 @@ struct TerminalStory {
       return ShownError(
         line: line.evidence.text, group: group,
         services: [line.service], isExplained: isExplained)
+    }
+  }
+
+  /// For a past failure without a line of its own, an error that its root has logged only then.
+  private func error(during event: Story.Event) -> ErrorList.Entry? {
+    guard event.kind == .past, event.line == nil, [.failed, .down].contains(event.incident.kind),
+      let start = event.first, let end = event.last
+    else { return nil }
+    return report.errors.entries.first { entry in
+      guard entry.service == event.incident.root, entry.id != nil, !entry.isWarning,
+        let first = entry.extent.first.time, let last = entry.extent.last.time
+      else { return false }
+      return min(first.seconds(since: start), end.seconds(since: last)) >= -1
     }
   }
 
@@ -88,6 +105,7 @@ struct TerminalStory {
       events[left].gravity > events[right].gravity
     }
     let shown = byGravity.prefix(Self.maxEvents - 1).sorted() + [events.count - 1]
+    var quoted = shown.compactMap { index in events[index].group }
     page.blank()
     for event in shown.map({ index in events[index] }) {
       if event.period.isEmpty {
@@ -96,7 +114,13 @@ struct TerminalStory {
         page.labelled(event.period, event.kind == .past ? .caution : .faint, event.headline)
       }
       if let id = event.id { page.tag("[\(id)]") }
-      for fact in event.size + event.details { page.prose(fact) }
+      for fact in event.size + event.details where !event.headline.hasPrefix(fact) {
+        page.prose(fact)
+      }
+      if let entry = error(during: event), !quoted.contains(entry) {
+        quoted.append(entry)
+        page.quote(DecidingWords.of(entry.error, width: 3 * (page.columns - 12)), around: nil)
+      }
       if let line = event.line, let text = event.lineText(width: 3 * (page.columns - 12)),
         !event.isLineInHeadline, !event.headline.contains(text)
       {
@@ -119,7 +143,7 @@ struct TerminalStory {
 
   /// Beside a present fault the past takes one line, since an old error would be taken for its cause.
   private func writeSummary(of past: [Story.Event], on page: inout TerminalPage) {
-    let events = past.filter { event in event.gravity.rank > 0 }
+    let events = past.filter { event in event.gravity.rank > 0 && !isPartOfPresentFault(event) }
     guard let latest = events.last else { return }
     let roots = Phrase.list(Set(events.map(\.incident.root)).sorted(), max: 2)
     let isOneCrash = events.count == 1 && latest.incident.kind == .down && latest.outage == nil
@@ -128,6 +152,17 @@ struct TerminalStory {
     let lead = isOneCrash ? ", at " : ", which ended at "
     let end = events.compactMap(\.last).max().map { time in lead + Phrase.timeOfDay(time) } ?? ""
     page.remark("earlier", .faint, "\(subject)\(end) (details: --verbose)")
+  }
+
+  /// Whether it has the cause of a present fault, and ended after that fault had begun.
+  private func isPartOfPresentFault(_ event: Story.Event) -> Bool {
+    story.incidents.contains { present in
+      guard let fault = present.fault, let cause = fault.cause, cause.id == event.id,
+        !cause.isLastResort, fault.services.contains(event.incident.root),
+        let start = present.first ?? cause.first, let end = event.last
+      else { return false }
+      return end >= start
+    }
   }
 
   private func write(_ sighting: Sighting, on page: inout TerminalPage) {

@@ -64,7 +64,7 @@ struct ClusterReading {
     }
     .map { $0.node ?? $0.service }
     func list(_ nodes: [String]) -> String {
-      if nodes.isEmpty { return "-" }
+      if nodes.isEmpty { return "none seen" }
       if nodes.count == 1 { return "\(nodes[0]) only" }
       let isEveryNode = unobserved.isEmpty && nodes.count == names.count
       return isEveryNode ? "all nodes" : nodes.joined(separator: " ")

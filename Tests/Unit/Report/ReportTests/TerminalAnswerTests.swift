@@ -113,6 +113,13 @@ struct TerminalAnswerTests {
     #expect(text.contains("docker ps") == isOffered)
   }
 
+  @Test func aCheckIsNotShownBelowAnotherFault() {
+    var report = TriageReport.twoIncidents
+    report.assessment.incidents.reverse()
+    report.assessment.remedies = []
+    #expect(Answer(report).faults.map { fault in fault.check?.command } == [nil, "docker ps"])
+  }
+
   @Test(arguments: [("cp -a data backup", true), ("for f in *; do cp $f b; done", false)])
   func noCommandIsShownIfAnEarlierOneIsLeftOut(backup: String, isShown: Bool) {
     let text = Self.text { $0.assessment.remedies[0].steps[0].command = backup }

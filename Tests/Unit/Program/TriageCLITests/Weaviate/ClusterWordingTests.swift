@@ -1,0 +1,44 @@
+@testable import TriageCLI
+import Foundation
+import TestSupport
+import Testing
+
+/// What the report of a cluster says about its nodes, its edits and its past.
+struct ClusterWordingTests {
+  private func report(_ folder: URL) -> String {
+    AnalyzeCommand.run(arguments: [folder.path(), "--width", "200"]).output
+  }
+
+  private func report(recording: String) -> String {
+    report(Repository.recorded.appending(path: "recordings/\(recording)"))
+  }
+
+  private func report(sample: String) -> String {
+    report(Repository.samples.appending(path: sample))
+  }
+
+  private func tableRows(_ report: String) -> [Substring] {
+    let lines = report.split(separator: "\n").drop { line in !line.contains("schema on") }
+    return Array(lines.dropFirst().prefix(2))
+  }
+
+  @Test func nodesAreNamedWhileSomeDoNotAnswer() {
+    let rows = tableRows(report(recording: "five-two-down@1.39.0"))
+    #expect(rows.map { row in row.contains("all nodes") } == [false, false], "\(rows)")
+  }
+
+  @Test func nodesAreNotNamedWhenAllHaveACollection() {
+    let rows = tableRows(report(sample: "naive-repair-lost-schema"))
+    #expect(rows.map { row in row.contains("all nodes") } == [true, true], "\(rows)")
+  }
+
+  @Test func anEditThatMustWaitIsNotWordedAsAnInstruction() {
+    let text = report(recording: "raft-join-differs-per-node@1.32.5")
+    #expect(text.contains("a later step changes this to 3") && !text.contains("change this to"))
+  }
+
+  @Test func aPresentFaultIsNotAlsoCalledAnEarlierOne() {
+    let text = report(recording: "addresses-swapped-ended@1.32.5")
+    #expect(text.contains("swapped IP addresses") && !text.contains("earlier:"), "\(text)")
+  }
+}
