@@ -3,10 +3,19 @@ title: A kernel setting blocks the program
 rules:
   - class: kernel-setting
     match:
+      - '{}: too many open files'
+    meaning: A process has reached its limit of open files. It can be a server whose error this program only passes on.
+    fix: >-
+      Raise `ulimits: nofile` for the service that opens the files. If the error is about watching files, raise
+      fs.inotify.max_user_instances on the host instead.
+    examples:
+      match:
+        - 'ERROR cannot start weaviate: open /var/lib/weaviate/schema.db: too many open files'
+  - class: kernel-setting
+    match:
       - 'max virtual memory areas vm.max_map_count [{}] is too low, increase to at least [{m}]'
       - 'inotify_add_watch {}: no space left on device'
       - 'Function not implemented'
-      - '{}: too many open files'
       - 'cannot set terminal process group'
       - 'clone: Operation not permitted'
       - 'unshare: operation not permitted'

@@ -115,8 +115,10 @@ rules:
     source: traefik/traefik pkg/muxer/http/mux.go @fd5a576d
   - match: 'middleware "{name}" does not exist'
     class: setting-invalid
-    meaning: A router uses a middleware that was not found. Without a suffix such as @file, only the router's own provider is searched.
-    fix: If the error persists after the start, define the middleware in the provider that its suffix names.
+    meaning: A router uses a middleware that Traefik has not found. This is harmless if it stops once all containers are up.
+    fix: >-
+      If the error continues, define the middleware: for @docker in the labels of a running container, for @file in
+      Traefik's dynamic configuration file, and without a suffix in the same place as the router.
     source: traefik/traefik pkg/server/middleware/middlewares.go @fd5a576d
   - match: 'error opening listener: listen tcp {address}: bind: address already in use'
     class: port-taken

@@ -40,7 +40,7 @@ remedy:
   steps:
     - do: 'Run {service} as the user {found.user}: Python finds the packages in a home folder only for its owner. If it already runs as that user, install the package of {found.module} in the image'
       when: [python/user-installation]
-    - do: 'Use a variant of {pulled-image} that has {found.module}, or add it in an image that you build from this one'
+    - do: 'Add {found.module} to the image {pulled-image}. If that image is not your own, use a variant that has it, or build your own image from it'
       unless: [python/user-installation]
       otherwise:
         - do: 'Install the package that provides {found.module} in the image. If it is your own code, correct the import or the search path'

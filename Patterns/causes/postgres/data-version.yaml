@@ -19,7 +19,7 @@ next-check:
   command: '{postgres.run:cat} /var/lib/postgresql/data/PG_VERSION'
   why: 'this command shows the version that created the data'
 remedy:
-  title: 'Run the version that created the data, and upgrade with a dump. For a new database on version 18 or later, mount the volume at /var/lib/postgresql'
+  title: 'Run the version that created the data, and upgrade later with a dump. For a new database on version 18 or later, mount the volume at /var/lib/postgresql'
   danger: >-
     Do not delete or re-initialise the volume: the data would be lost. The old image still reads it.
     If your image is a variant (alpine, PostGIS, pgvector), keep the variant and change only the

@@ -46,7 +46,7 @@ remedy:
       command: '{cluster:copy-credentials} --yes {found.agreed}'
       otherwise:
         - do: Give {compose/weaviate/basic-auth-differs} the CLUSTER_BASIC_AUTH values of the other nodes
-    - do: Recreate that node's container; a restart would keep the old value
+    - do: Recreate the containers whose credentials changed; a restart would keep the old ones
       command: '{cluster:up}'
     - do: Read every object at consistency level ALL, which repairs its replicas
       why: this copies missing objects to the other replicas at once, on every version

@@ -44,7 +44,7 @@ remedy:
   danger:
     - text: >-
         Do not just make the settings equal and restart, and do not upgrade first: the
-        separate histories would be merged, and collections would be lost without an error.
+        nodes would merge their separate schemas and lose collections without an error.
     - text: >-
         Nothing may write to Weaviate during this repair. logtriage stops the project's clients and starts
         them again at the end; pause all others first.

@@ -106,8 +106,8 @@ remedy:
   title: Keep one node's data, join the others to it, and copy back their data
   danger:
     - text: >-
-        Do not just set RAFT_JOIN and restart: the separate histories would be merged, and
-        collections would be lost without an error. Do not upgrade first either.
+        Do not just set RAFT_JOIN and restart: the nodes would merge their separate schemas and
+        lose collections without an error. Do not upgrade first either.
     - text: >-
         Nothing may write to Weaviate during this repair. logtriage stops the project's clients and starts
         them again at the end; pause all others first.

@@ -12,8 +12,8 @@ rules:
       With the host localhost or no host, the client uses a Unix socket, which exists only in the container of a running
       server.
     fix: >-
-      Set the database host to the name of the database service. Inside the server's own container, wait until it has
-      started.
+      Set the database host to the name of the database service. If the client runs in the database's own container,
+      make it wait until the server has started.
     examples:
       match:
         - 'PDOException: SQLSTATE[HY000] [2002] No such file or directory'

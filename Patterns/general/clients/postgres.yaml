@@ -7,8 +7,8 @@ rules:
     title: The client looks for PostgreSQL on a local socket
     meaning: Without a host name, the client uses a Unix socket, which exists only in the container of a running server.
     fix: >-
-      Set the database host (PGHOST, -h, or the host in the URL) to the name of the PostgreSQL service. Inside the
-      server's own container, wait until it has started.
+      Set the database host (PGHOST, -h, or the host in the URL) to the name of the PostgreSQL service. If the client
+      runs in the PostgreSQL container itself, make it wait until the server has started.
     examples:
       match:
         - 'psycopg2.OperationalError: connection to server on socket "/var/run/postgresql/.s.PGSQL.5432" failed: No such file or directory'

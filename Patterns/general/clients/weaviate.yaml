@@ -48,7 +48,7 @@ rules:
       - 'is not supported by your connected server''s Weaviate version'
     class: protocol-mismatch
     title: The Weaviate server is too old for the client
-    meaning: The client, or a feature that the code uses, needs the server version in the message.
+    meaning: The client, or a feature that the code uses, needs a newer Weaviate; the error says which version.
     fix: Back up the data and upgrade Weaviate one minor version at a time, or pin an older weaviate-client.
     examples:
       match:

@@ -235,8 +235,8 @@ rules:
       - 'pnpm: command not found'
     class: start-command-broken
     title: The image has no pnpm
-    meaning: Node.js images do not include pnpm, and each stage starts from its own base.
-    fix: Add `RUN npm install -g pnpm` or `RUN corepack enable` to this stage.
+    meaning: Node.js images do not include pnpm, and each stage of a Dockerfile starts from its own base image.
+    fix: Add `RUN npm install -g pnpm` or `RUN corepack enable` to the Dockerfile stage that runs pnpm, and rebuild the image.
     examples:
       match:
         - '/bin/sh: pnpm: not found'

@@ -182,17 +182,17 @@ extension Assessment {
 extension [Incident] {
   fileprivate var recoverySummary: String { "Nothing is broken now. " + summary }
 
-  /// One sentence: the number of outages with their days, or else the latest faults.
+  /// One sentence: the number of incidents with their days, or else the latest faults.
   fileprivate var summary: String {
     let outages = compactMap(\.outage).filter(\.countsRequests)
     guard !outages.isEmpty else {
-      return "Earlier: \(map(\.cause.text).distinct().prefix(2).joined(separator: "; "))."
+      let latest = map(\.cause.text).distinct().prefix(2)
+      return "Earlier: \(latest.joined(separator: ". Before that: "))."
     }
-    let days = outages.compactMap(\.first).sorted().map(Phrase.day).distinct()
+    let starts = compactMap { incident in incident.outage?.first ?? incident.since }
+    let days = starts.sorted().map(Phrase.day).distinct()
     let when = days.isEmpty ? "" : days.count == 1 ? " on \(days[0])" : " since \(days[0])"
-    let others =
-      count > outages.count ? ", and \(Phrase.count(count - outages.count, "other fault"))" : ""
-    return
-      "There \(outages.count == 1 ? "was" : "were") \(Phrase.count(outages.count, "outage"))\(when)\(others)."
+    let noun = count > outages.count ? "incident" : "outage"
+    return "There \(count == 1 ? "was" : "were") \(Phrase.count(count, noun))\(when)."
   }
 }

@@ -73,10 +73,11 @@ package struct RecentChange: Equatable, Sendable, Codable {
   package var sentence: String {
     let what = kind == .file ? "\(place), \(verb)" : "\(place) was \(verb)"
     guard let secondsBefore else {
+      let untried = "the log of \(service) does not show yet whether it works with this change"
       let result =
-        newStatus.map { "now answers some requests with \($0), as this change asks" }
-        ?? (hasWorkedSince ? "has worked since" : "has logged no completed request or job since")
-      return "\(what) at \(clock(time)); \(service) \(result)"
+        newStatus.map { "\(service) now answers some requests with \($0), as this change asks" }
+        ?? (hasWorkedSince ? "\(service) has worked since" : untried)
+      return "\(what) at \(clock(time)); \(result)"
     }
     let ofGit = lines.isEmpty ? "" : commit.map { "; commit \($0)" } ?? "; not committed"
     let origin =

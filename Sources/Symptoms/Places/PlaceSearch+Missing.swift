@@ -100,7 +100,8 @@ extension PlaceSearch {
     let single = mentions.filter { hits in hits.count == 1 }
     let hits = single.joined().filter { hit in hit.line.owner == .service }
     guard hits.count == 1, let hit = hits.first else { return nil }
-    return hit.line.place(hit.text, "\(service) has the port \(hit.text) from \(hit.line.location)")
+    return hit.line.place(
+      hit.text, "\(service) gets its port \(hit.text) from \(hit.line.location)")
   }
 
   /// The mount that holds a path of the error, or that puts a missing file elsewhere.

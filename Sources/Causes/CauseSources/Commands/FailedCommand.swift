@@ -113,7 +113,7 @@ struct FailedCommand: CauseSource {
       let end = reason.withoutOuterErrors(fitting: String.maxHeadlineCharacters)
       return "\(tool) failed: \(end.shortenedForHeadline)"
     }
-    return ["Docker ", "Compose ", tool].contains(where: title.contains)
+    return ["Docker ", "Podman ", "Compose ", tool].contains(where: title.contains)
       ? title : "\(tool) failed: \(title)"
   }
 }

@@ -21,7 +21,7 @@ enum EditKind {
     case .changesTarget(let possibilities): RemedyEffect.Concern(possibilities)
     case .unlisted:
       RemedyEffect.Concern(
-        "The current setting may be intentional. Check that before you change it.")
+        "The setting that this fix changes may be intentional. Check that first.")
     }
   }
 }

@@ -17,7 +17,7 @@ enum MismatchEditor: Editor {
       action: action(mismatch, services: all.map(\.service).distinct()), note: mismatch.note,
       danger: mismatch.caution)
     if mismatch.possibilities != nil, mismatch.kind != .loopbackOnly {
-      proposal.action += ", if that was meant"
+      proposal.action += ", if that is what you intend"
       proposal.alternative = creation(of: mismatch, in: fault.evidence.stack)
     }
     if let files = ValueEdit(all.flatMap(\.corrections), in: fault.text).files {

@@ -139,10 +139,12 @@ struct StackComparison {
     }
     let server =
       namedPeer ?? scope.found["address"]?.first.map { address in "the server at \(address)" }
+    let subject =
+      server.map { server in "this command shows whether \(server)" }
+      ?? "find the address that \(name) connects to in the lines around the error or in its "
+      + "settings. This command then shows whether that server"
     return check(
-      "docker ps --all",
-      "this command shows whether \(server ?? "the server that \(name) connects to") is down, "
-        + "started after the error, or has another port")
+      "docker ps --all", "\(subject) is down, started after the error, or has another port")
   }
 
   private var ofUnknownHost: Outcome? {

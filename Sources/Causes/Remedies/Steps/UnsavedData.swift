@@ -47,8 +47,8 @@ struct UnsavedData {
     let stopped = steps[..<first].flatMap(\.operations).filter { $0.action == .stop }
     var step = Remedy.Step(
       "",
-      why: "It is not on a volume and would be deleted with the container. What is written after "
-        + "this is not in the copy, so let nothing write until the next steps are done.")
+      why: "The data is not on a volume. What is written after this step is not in the copy, "
+        + "so let nothing write until the next steps are done.")
     var commands: [String] = []
     var folders: [String] = []
     for location in lost {
@@ -69,7 +69,10 @@ struct UnsavedData {
     }
     guard !commands.isEmpty else { return steps }
     let names = step.operations.map(\.service.service).joined(separator: ", ")
-    (step.task, step.diff) = ("Copy the data of \(names) out, and mount the copy", .below)
+    step.task =
+      "Copy the data of \(names) to a folder, because recreating the container would delete it, "
+      + "and mount that folder"
+    step.diff = .below
     step.command = commands.joined(separator: "\n")
     step.verify =
       "ls \(folders.joined(separator: " "))   # expected: each folder lists the copied files"

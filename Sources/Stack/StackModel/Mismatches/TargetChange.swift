@@ -64,8 +64,8 @@ struct TargetChange {
       let namesNoUser = mismatch.connection?.endpoint.user == nil
       let hasNamedUsers = stack.accounts(of: server)?.logins.accounts.contains { !$0.user.isEmpty }
       guard namesNoUser, hasNamedUsers == true else { return nil }
-      return "\(client) names no user. Create one for it, or let it use the login that "
-        + "\(server.name) is set up with, and all its rights."
+      return "\(client) connects without a user name. Create a user for it, or let it use the "
+        + "login that \(server.name) is set up with; it then has all rights of that user."
     case .sharedSecret:
       let name = mismatch.wrong.setting.name
       guard !stack.settings(of: server.name).contains(where: { $0.name == name }) else {

@@ -204,7 +204,7 @@ struct TroubledService {
   var phrases: Set<String> {
     guard let symptom, !symptom.isAboutPeer else { return [] }
     // A proxy and its upstream log the same refusals in different forms.
-    guard symptom.kind != .refusedRequests else { return ["refused requests"] }
+    guard symptom.kind != .refusedRequests else { return ["rejected requests"] }
     let words = symptom.text.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "_" }
       .filter { !$0.contains(where: \.isNumber) }
     return Set(

@@ -120,7 +120,7 @@ struct Reason {
           ?? "logs \(symptom.counting("failed " + facts.timeline.activity.unit.rawValue))"
       case .refusedRequests:
         symptom.route?.phrase
-          ?? "logs \(symptom.counting(symptom.isAbandoned ? "unanswered request" : "refused request"))"
+          ?? "logs \(symptom.counting(symptom.isAbandoned ? "unanswered request" : "rejected request"))"
       case .departure: symptom.text
       case .gaveUp: "has crashed, according to its log"
       case .line where symptom.count >= HealthPolicy.minRepeats:

@@ -7,7 +7,7 @@ extension ClusterChecks {
   /// Why a change of membership settings is not the whole repair.
   static let stateOnDisk = """
     Volumes that hold data keep the membership they were made with: adding the setting and \
-    restarting can merge separate histories and lose schema silently.
+    restarting can merge separate schemas and silently lose collections.
     """
 
   var raftJoinUnset: [Finding] { raftNodes.filter { $0.setting("RAFT_JOIN") == nil }.map(finding) }

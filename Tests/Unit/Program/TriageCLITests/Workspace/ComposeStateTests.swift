@@ -298,7 +298,7 @@ struct ComposeStateTests {
   }
 
   @Test(arguments: [
-    ("init: true", "Use a variant of shop:1 that has yaml"),
+    ("init: true", "Add yaml to the image shop:1"),
     ("build: .", "Install the package that provides yaml in"),
   ])
   func aModuleIsAddedOnlyToAnImageThatIsBuiltHere(setting: String, step: String) throws {

@@ -246,7 +246,7 @@ struct GoodStateTests {
 
   @Test func aStateWithoutWorkDoesNotReplaceAProvenOne() throws {
     try deploy("= 2", "= 3", exit: nil, log: "listening on :80")
-    #expect(project.report().contains("api has logged no completed request or job since"))
+    #expect(project.report().contains("the log of api does not show yet whether it works"))
     try deploy("= 2", "= 4")
     #expect(project.report().contains("- workers = 2"))
   }
