@@ -72,10 +72,13 @@ struct VerdictTable {
 
   // MARK: Summaries
 
-  /// The first services that are stopped, or else those that are starting.
+  /// The first services that are stopped, or else those that are starting or have exited alone.
   var waiting: [ServiceStatus] {
     let state: ServiceStatus.State = has(.stopped) ? .stopped : .starting
-    return Array(diagnosis.services.filter { $0.state == state }.prefix(3))
+    let services = diagnosis.services.filter { service in
+      service.state == state || service.basis == .exitedAlone
+    }
+    return Array(services.prefix(3))
   }
 
   /// The sentences of the summary that are about no single service or cause.

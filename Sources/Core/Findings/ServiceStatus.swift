@@ -27,6 +27,8 @@ package struct ServiceStatus: Equatable, Sendable {
     case crashLoop = "crash-loop"
     case crashed
     case notRunning = "not-running"
+    /// A server's log ends with an exit that nothing asked for, while the other services continue.
+    case exitedAlone = "exited-alone"
     /// Only the period of an incident shows its fault, and no error of its own.
     case inOutage = "in-outage"
     case noSign = "no-sign"

@@ -57,6 +57,7 @@ package struct ServiceStates {
         symptom.betterCheck.map { check in "use \(check)" } ?? "correct the check's command"
       notes.append("logs an error at each health check (\(advice)): \(symptom.text)")
     }
+    guard !facts.hasExitedAlone || state != .unknown else { return notes }
     if facts.endsWithStop, !facts.isDown { notes.append("was stopped at the end of its log") }
     if state == .unknown, timeline.container == nil, !timeline.isAccepted,
       let line = timeline.log.lastLine

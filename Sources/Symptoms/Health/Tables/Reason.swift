@@ -84,6 +84,10 @@ struct Reason {
     return Reason(text, since: facts.container?.finished)
   }
 
+  static func exitedAlone(_ facts: ServiceFacts) -> Reason {
+    Reason("has exited, and its log does not show why", since: facts.timeline.log.end.time)
+  }
+
   static func probe(_ facts: ServiceFacts) -> Reason {
     Reason("fails its health check", since: facts.container?.probeFailsSince)
   }
@@ -142,7 +146,7 @@ struct Reason {
 
   static func notRetried(_ facts: ServiceFacts) -> Reason {
     Reason(
-      "restarted and has logged neither errors nor successes since",
+      "restarted after its last error, and has logged no success since",
       since: facts.symptoms(.awaitingRetry).compactMap(\.last.time).max())
   }
 

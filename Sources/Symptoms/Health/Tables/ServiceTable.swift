@@ -65,6 +65,8 @@ enum ServiceTable {
     Row("just-restarted", (.starting, Reason.justRestarted)) { $0.runs.isOnTrial },
     // An application applies its migrations, and does not listen yet.
     Row("still-starting", (.starting, Reason.preparing)) { $0.isBusyStarting },
+    // In pasted logs, a development server exits with 0 because its standard input is closed.
+    Row(.exitedAlone, (.unknown, Reason.exitedAlone)) { $0.hasExitedAlone },
     // A database logged 16 refused logins, and none since the repair.
     Row("works-again", (.recovered, Reason.recovered)) { $0.works && $0.pastTrouble != nil },
     // The container runs, or the log has `Ready to accept connections`.
@@ -125,6 +127,15 @@ struct ServiceFacts {
 
   var endsWithStop: Bool {
     timeline.isLogOnly && timeline.log.endsWithStop && timeline.log.ready != nil
+  }
+
+  /// Whether it has exited without logging a shutdown, and no other server has stopped with it.
+  var hasExitedAlone: Bool {
+    guard endsWithStop, stack.stopRequests[timeline.name] == nil else { return false }
+    let others = stack.services.filter { other in
+      other.name != timeline.name && other.log.ready != nil
+    }
+    return !others.isEmpty && !others.contains(where: \.log.endsWithStop)
   }
 
   func symptoms(_ statuses: SymptomStatus...) -> [Symptom] {

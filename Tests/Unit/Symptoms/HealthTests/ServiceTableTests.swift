@@ -82,7 +82,7 @@ struct ServiceTableTests {
       "ended its earlier run with an error, and works again"),
     Case(
       afterEarlierRun.logs(.work, every: 1, 60...90), .recovering,
-      "restarted and has logged neither errors nor successes since"),
+      "restarted after its last error, and has logged no success since"),
     Case(afterEarlierRun.logs(.fatal, at: [60]), .failing, "logged an error at the end of its log"),
     Case(
       .running().logs(.ready, at: [1]).logs(.error, every: 0.1, 50...51).logs(
@@ -119,7 +119,7 @@ struct ServiceTableTests {
       "logged an error 11 times, and works again"),
     Case(
       .running(since: 90).logs(.ready, at: [1]).logs(.error, at: [50]), .recovering,
-      "restarted and has logged neither errors nor successes since"),
+      "restarted after its last error, and has logged no success since"),
     Case(.logAlone().logs(.error, at: [100]), .suspect, "logged an error at the end of its log"),
     Case(
       .logAlone().logs(.error, every: 1, 90...100), .suspect,

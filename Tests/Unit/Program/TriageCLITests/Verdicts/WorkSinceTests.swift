@@ -40,7 +40,7 @@ struct WorkSinceTests {
     let ready = ["INFO Listening on 0.0.0.0:80"]
     let errors = Array(repeating: "ERROR the drawer is jammed", count: 3)
     let report = try Self.report(ready + Self.requests("/a", 200) + banner + errors + ready)
-    #expect(report.contains("neither errors nor successes") == stays, "\(report)")
+    #expect(report.contains("restarted after its last error") == stays, "\(report)")
   }
 
   @Test(arguments: [("/a", true), ("/b", false), ("/health", false)])
