@@ -15,8 +15,9 @@ refuted-by:
 risk-when:
   - finding: compose/weaviate/raft-expect-low
     explanation: >-
-      RAFT_BOOTSTRAP_EXPECT is unset or below the number of voting nodes: only the first names of
-      RAFT_JOIN vote, so there is no failover.
+      Only {compose/weaviate/raft-expect-low:expect} of the {compose/weaviate/raft-expect-low:listed} nodes in
+      RAFT_JOIN can vote for a leader, which limits failover; RAFT_BOOTSTRAP_EXPECT sets that number (1 if unset),
+      and `logtriage compose check` shows where to change it.
   - finding: weaviate/api/one-voter
     explanation: >-
       Only {weaviate/api/one-voter:voters} can vote for a leader. While it is down, schema changes

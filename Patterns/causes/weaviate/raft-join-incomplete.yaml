@@ -19,8 +19,8 @@ risk-when:
       leader. The cluster tolerates fewer failures than its size suggests.
   - finding: weaviate/api/non-voter
     explanation: >-
-      {weaviate/api/non-voter:node} cannot vote for a leader (missing from RAFT_JOIN, or beyond the
-      first RAFT_BOOTSTRAP_EXPECT names).
+      {weaviate/api/non-voter:node} cannot vote for a leader; to vote, a node must be listed in RAFT_JOIN, and
+      RAFT_BOOTSTRAP_EXPECT must be at least its position in that list.
 remedy:
   title: List every node in RAFT_JOIN on every node
   apply-fixes-of:

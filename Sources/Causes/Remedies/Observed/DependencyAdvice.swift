@@ -68,8 +68,11 @@ package struct DependencyAdvice {
     switch fault {
     case .ownModule(let folder, let searchPath):
       title = "The program does not find the project's own module \(module)"
+      let addition = "to \(searchPath), using its path inside the container"
       task =
-        "Import \(module) by its full name, or add the container's path of ./\(folder) to \(searchPath)"
+        folder.isEmpty
+        ? "Add the folder that contains \(module) \(addition)"
+        : "\(module) is in ./\(folder). Name that folder in the import, or add it \(addition)"
     case .notListed(let manifest, let isInstalled):
       title = "The package of \(module) is not in \(manifest)"
       let install = isInstalled ? "" : ", and install that file in a Dockerfile of \(name)"

@@ -75,6 +75,8 @@ struct Fault {
   /// A command that would decide what is still open.
   var check: NextCheck?
   var remedy: Remedy?
+  /// Whether its service was restarted, and has not failed since.
+  var mayBeOver = false
 
   /// The root of its incident.
   var root: String? { cause?.incident ?? services.first }

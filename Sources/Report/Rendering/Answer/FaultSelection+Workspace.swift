@@ -12,6 +12,7 @@ extension Fault {
   mutating func addWorkspace(of report: TriageReport, _ status: ServiceStatus?) {
     for index in quotes.indices { quotes[index].location = report.citation(quotes[index].evidence) }
     guard let status else { return }
+    mayBeOver = status.state == .recovering
     // A line that is marked as wrong, or a state of compose, says more than a mere hint.
     let isTakenBack = remedy?.takenBack.isEmpty == false
     let wantsHints = isTakenBack || excerpts.isEmpty && cause?.isComposeState != true

@@ -49,7 +49,8 @@ struct TerminalAnswer {
       return "No known fix for this error. Fix the fault below first, then run logtriage again."
     }
     guard suggestsModel else { return nil }
-    return "No known fix. Rerun with --format prompt to get a prompt to paste into an AI chat, "
+    let start = fault.mayBeOver ? "If the error comes back, rerun" : "No known fix. Rerun"
+    return "\(start) with --format prompt to get a prompt to paste into an AI chat, "
       + "or with --ask COMMAND to send it to your command-line AI tool."
   }
 

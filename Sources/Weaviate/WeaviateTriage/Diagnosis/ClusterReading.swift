@@ -74,7 +74,8 @@ struct ClusterReading {
       collection in
       [
         collection.name, String(collection.factor),
-        list(collection.schemaOn), list(collection.shardsOn),
+        list(collection.schemaOn),
+        collection.shardsOn.isEmpty ? "unknown" : list(collection.shardsOn),
         Self.counts(of: collection),
       ]
     }
