@@ -1,7 +1,8 @@
-@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
+
+@testable import TriageCLI
 
 /// What the report of a cluster says about its nodes, its edits and its past.
 struct ClusterWordingTests {
