@@ -120,6 +120,9 @@ rules:
       If the error continues, define the middleware: for @docker in the labels of a running container, for @file in
       Traefik's dynamic configuration file, and without a suffix in the same place as the router.
     source: traefik/traefik pkg/server/middleware/middlewares.go @fd5a576d
+    examples:
+      match:
+        - 'traefik-1  | time="2026-01-05T10:00:00Z" level=error msg="middleware \"login@docker\" does not exist" entryPointName=web routerName=shop@file'
   - match: 'error opening listener: listen tcp {address}: bind: address already in use'
     class: port-taken
     meaning: The port is in use in this network namespace.
