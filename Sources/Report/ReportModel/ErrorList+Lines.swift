@@ -48,12 +48,22 @@ extension Evidence {
 extension String {
   /// A shorter message may appear in another one by chance.
   private static let minSharedLetters = 13
+  private static let lengthOfUUID = 36
 
-  /// Whether this text contains a message or is a part of it, whatever their numbers.
+  /// Whether this text contains a message or is a part of it, whatever their numbers and UUIDs.
   package func overlaps(message: String) -> Bool {
-    let own = filter(\.isLetter)
-    let other = message.filter(\.isLetter)
+    let (own, other) = (lettersOutsideUUIDs, message.lettersOutsideUUIDs)
     return Swift.min(own.count, other.count) >= Self.minSharedLetters
       && (own.contains(other.prefix(200)) || other.contains(own))
+  }
+
+  private var lettersOutsideUUIDs: String {
+    let words = split { character in
+      !character.isLetter && !character.isNumber && character != "-"
+    }
+    let others = words.filter { word in
+      word.count != Self.lengthOfUUID || !word.allSatisfy { $0.isHexDigit || $0 == "-" }
+    }
+    return String(others.joined().filter(\.isLetter))
   }
 }

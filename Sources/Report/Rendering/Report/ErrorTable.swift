@@ -61,7 +61,7 @@ package struct ErrorTable {
     guard !rest.isEmpty else { return true }
     let (adjective, noun) =
       rest.allSatisfy(\.isWarning) ? ("other", "warning") : ("more", "message")
-    let isNothingShown = rows.isEmpty && quoted.isEmpty
+    let isNothingShown = rows.isEmpty && faults.isEmpty && shown.isEmpty
     let more = Phrase.count(rest.count, isNothingShown ? noun : "\(adjective) \(noun)")
     page.line(
       [("To list \(more): ", .faint), (SanitizedText.line(command), .plain)],

@@ -38,6 +38,11 @@ struct ClusterWordingTests {
     #expect(text.contains("a later step changes this to 3") && !text.contains("change this to"))
   }
 
+  @Test func anErrorIsNotQuotedAgainWithAnotherUUID() {
+    let text = report(recording: "dimension-mismatch@1.32.5")
+    #expect(text.ranges(of: "Validate vector index for").count == 1, "\(text)")
+  }
+
   @Test func aPresentFaultIsNotAlsoCalledAnEarlierOne() {
     let text = report(recording: "addresses-swapped-ended@1.32.5")
     #expect(text.contains("swapped IP addresses") && !text.contains("earlier:"), "\(text)")
