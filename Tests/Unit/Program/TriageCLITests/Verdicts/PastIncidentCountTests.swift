@@ -1,4 +1,8 @@
+import Foundation
+import TestSupport
 import Testing
+
+@testable import TriageCLI
 
 /// One past fault is listed once, however many causes its error supports.
 struct PastIncidentCountTests {
@@ -17,14 +21,19 @@ struct PastIncidentCountTests {
     for second in 401..<1200 {
       stack.log("api", at: second, #"INFO:     10.0.0.1:4000 - "GET /jobs HTTP/1.1" 200"#)
     }
-    let recovered = try stack.json()["recovered"] as? [[String: Any]] ?? []
+    return pastCauses(in: try stack.json())
+  }
+
+  private func pastCauses(in report: [String: Any]) -> [String] {
+    let recovered = report["recovered"] as? [[String: Any]] ?? []
     return recovered.compactMap { incident in incident["id"] as? String }
   }
 
-  @Test(arguments: [[], [300, 310]])
-  func oneErrorMakesOneIncident(crashes: [Int]) throws {
-    let causes = try pastCauses(of: [300: Self.denied, 310: Self.denied], crashesAt: crashes)
-    #expect(causes.count == 1, "\(causes)")
+  @Test func oneErrorMakesOneIncident() throws {
+    let folder = Repository.recorded.appending(path: "stacks/hl-observe/healed")
+    let output = AnalyzeCommand.run(arguments: [folder.path(), "--json"]).output
+    let report = try JSONSerialization.jsonObject(with: Data(output.utf8)) as? [String: Any]
+    #expect(pastCauses(in: report ?? [:]) == ["docker/user-cannot-write"])
   }
 
   @Test func anEarlierErrorOfAnotherKindKeepsItsIncident() throws {
