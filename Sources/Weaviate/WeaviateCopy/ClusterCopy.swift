@@ -9,6 +9,10 @@ package struct ClusterCopy: Sendable {
   package var from: [String]
   /// The target nodes; writes go through the first, and all are counted at the end.
   package var to: [String]
+  /// Further nodes of the target, through which only their own replicas are read.
+  package var peers: [String] = []
+  /// Whether it compares all objects on all replicas; off where the replicas are filled afterwards.
+  package var completesReplicas = true
   /// The collections to copy; empty for all.
   package var collections: [String] = []
   /// The API key for all servers that are not in `ownBearers`.

@@ -11,6 +11,8 @@ struct ClusterMembers {
   private(set) var stopped: [String] = []
   /// What the leader says of itself; nil without one.
   private(set) var leader: RaftStatistics?
+  /// The numbers of the oldest version that a node names; nil if none does.
+  private var oldestRelease: [Int]?
 
   init(on server: CopyServer) throws(CopyError) {
     guard let nodes = try Self.nodes("/v1/nodes", on: server) else { return }
@@ -20,8 +22,20 @@ struct ClusterMembers {
     let members = views.flatMap(\.members)
     leader = views.first { $0.leader == $0.name }
     running = names
+    let releases: [[Int]] = nodes.compactMap(\.version).map { version in
+      version.split { !$0.isNumber }.compactMap { Int($0) }
+    }
+    oldestRelease = releases.filter { !$0.isEmpty }.min { $0.lexicographicallyPrecedes($1) }
     stopped = Set(members + nodes.map(\.name)).subtracting(names).sorted()
   }
+
+  /// Whether a node is known to be older than a release.
+  func runs(before release: [Int]) -> Bool {
+    oldestRelease?.lexicographicallyPrecedes(release) == true
+  }
+
+  /// Whether the nodes are known to have a release or a later one.
+  func runs(atLeast release: [Int]) -> Bool { oldestRelease != nil && !runs(before: release) }
 
   /// Why a write cannot reach so many replicas; nil if enough nodes run, or nothing is known.
   func shortage(factor: Int) -> String? {

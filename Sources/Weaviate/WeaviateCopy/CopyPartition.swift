@@ -1,4 +1,4 @@
-import Basics
+import Weaviate
 
 /// Where objects are copied: a collection, or one of its tenants.
 package struct CopyPartition: Equatable, Sendable {
@@ -8,6 +8,8 @@ package struct CopyPartition: Equatable, Sendable {
   package var tenant: String?
   /// The reference properties, each with the collections that it may refer to.
   package var references: [String: [String]] = [:]
+  /// The named vectors that have an index.
+  var namedVectors: Set<String> = []
   /// The vectors that a server computes from references (ref2vec), whatever a write contains.
   var derivedVectors: Set<String> = []
   /// The named vectors whose index was dropped; no server accepts them.
@@ -37,14 +39,10 @@ package struct CopyPartition: Equatable, Sendable {
     "/v1/objects?class=\(collection)&limit=\(limit)&after=\(after)\(tenantQuery)&include=vector"
   }
 
-  /// The path of one object as most replicas have it.
-  func objectPath(_ id: String) -> String {
-    "/v1/objects/\(collection)/\(id)?consistency_level=QUORUM\(tenantQuery)&include=vector"
-  }
-
-  /// The path of one object as one node has it.
-  func replicaPath(_ id: String, on node: String) -> String {
-    "/v1/objects/\(collection)/\(id)?node_name=\(node.percentEncoded)\(tenantQuery)"
+  /// The path of one object with its vectors, as one replica has it; the read changes no replica.
+  func objectPath(_ id: String, on node: String? = nil) -> String {
+    HTTPRequest.readOnlyPath(
+      ofObject: id, in: collection, tenant: tenant, includesVector: true, node: node)
   }
 
   /// The path of a read that brings all replicas of an object to its newest version.

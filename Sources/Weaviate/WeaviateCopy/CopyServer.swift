@@ -81,22 +81,29 @@ struct CopyServer: Sendable {
     try exchange(method, [(path, body)])[0]
   }
 
-  /// Reads objects until each response is 200, 404 or a conflict, which no wait ends.
+  /// Reads objects from one replica, until each response is 200 or 404; nil stands for the latter.
   ///
   /// A guess could replace a newer version.
-  func lookUp(_ paths: [String]) throws(CopyError) -> [HTTPResponse] {
+  func objects(_ ids: [String], in partition: CopyPartition, on node: String? = nil)
+    throws(CopyError) -> [StoredObject?]
+  {
+    let calls: [Call] = ids.map { (partition.objectPath($0, on: node), nil) }
     var backoff = Backoff()
-    while true {
-      let responses = try exchange(.get, paths.map { ($0, nil) })
-      guard
-        let unsure = responses.first(where: {
-          ![200, 404].contains($0.status) && !$0.isDeleteConflict
-        })
-      else {
-        return responses
-      }
+    var responses: [HTTPResponse] = try exchange(.get, calls)
+    while let unsure = responses.first(where: { ![200, 404].contains($0.status) }) {
       try pause(&backoff, unsure.message)
+      responses = try exchange(.get, calls)
     }
+    var objects: [StoredObject?] = []
+    for response in responses {
+      let object: StoredObject? =
+        response.status == 200 ? StoredObject(JSONPieces(response.body), in: partition) : nil
+      guard response.status == 404 || object != nil else {
+        throw CopyError(message: "\(base) does not respond like a Weaviate server")
+      }
+      objects.append(object)
+    }
+    return objects
   }
 
   /// Sends PUT requests, and a few more times those that fail with a transient error.

@@ -1,3 +1,4 @@
+import Basics
 import Weaviate
 
 /// One run of a copy: both sides, the chosen collections, and the order of the passes.
@@ -27,9 +28,13 @@ struct CopySession {
     self.sources = sources
     target = try CopySide(first, isSource: false)
     for node in nodes.dropFirst() { _ = try node.firstResponse("/v1/schema") }
+    let peers: [CopyServer] = job.peers.map { CopyServer($0, of: job, notify: notify) }
+    let addresses: [CopyServer] = (nodes + peers).distinct { $0.base }
     let available = Set(sources.flatMap(\.collections.keys)).sorted()
     for name in job.collections.isEmpty ? available : Set(job.collections).sorted() {
-      if NodeQuery.isPlain(name), let copy = CollectionCopy(name, from: sources, to: target) {
+      if NodeQuery.isPlain(name),
+        let copy = CollectionCopy(name, from: sources, to: target, at: addresses)
+      {
         copies.append(copy)
         continue
       }

@@ -3,7 +3,7 @@ import Weaviate
 /// Reads one partition from all sources and the target, in memory that does not grow with its size.
 struct PartitionReader {
   let partition: CopyPartition
-  let target: CopyServer
+  private let replicas: TargetReplicas
   private var cursors: [SourceCursor]
   private var after = ""
   /// The objects that were left out, since they were copied earlier and then deleted on the target.
@@ -13,9 +13,11 @@ struct PartitionReader {
   /// The id before the current page, and the number of objects on it.
   private var current = (after: "", count: 0)
 
-  init(_ partition: CopyPartition, from sources: [CopyServer], to target: CopyServer) {
+  private var target: CopyServer { replicas.target.server }
+
+  init(_ partition: CopyPartition, from sources: [CopyServer], to replicas: TargetReplicas) {
     self.partition = partition
-    self.target = target
+    self.replicas = replicas
     cursors = sources.map { SourceCursor(partition, on: $0) }
   }
 
@@ -37,34 +39,37 @@ struct PartitionReader {
     for index in cursors.indices { try cursors[index].fill() }
     // Every source has been read up to this id.
     guard let last = cursors.compactMap({ $0.buffer.last?.id }).min() else { return nil }
-    var objects: [StoredObject] = []
-    for index in cursors.indices { objects += cursors[index].take(through: last) }
+    var listed: [OmittedVectors.Listed] = []
+    for index in cursors.indices {
+      let server: CopyServer = cursors[index].server
+      listed += cursors[index].take(through: last).map { .init(object: $0, server: server) }
+    }
     after = last
-    return Dictionary(grouping: objects, by: \.id).sorted { $0.key < $1.key }
+    return try OmittedVectors(partition: partition).versions(in: listed).sorted { $0.key < $1.key }
       .compactMap { ObjectVersions($0.value, in: partition) }
   }
 
   /// The next objects of the sources, each with the target's version; nil at the end.
   ///
-  /// With `confirmsAbsence` off, an object that one replica does not list is taken to be absent.
+  /// With `confirmsAbsence` off, an unlisted object is taken to be absent unless replicas may disagree.
   mutating func next(confirmsAbsence: Bool = true) throws(CopyError) -> [ObjectVersions]? {
     let start = after
     guard var page = try nextOfSources() else { return nil }
     // One request settles most objects that are there. It is one replica's response, so all others
-    // are read again at QUORUM.
+    // are read again from each replica.
     let response = try target.get(partition.pagePath(after: start, limit: page.count))
     let list = StoredObject.page(response.body, in: partition)
     let listed = Dictionary((list ?? []).map { ($0.id, $0) }) { first, _ in first }
     let listedUpTo = list.map { $0.count < page.count ? after : $0.last?.id ?? "" } ?? ""
     for index in page.indices { page[index].target = listed[page[index].id] }
     target.copy.ledger?.addHistories(to: &page)
+    let doubtsAbsence: Bool = confirmsAbsence || replicas.mayDisagree
     let unsettled = page.indices.filter { index in
       page[index].target == nil
-        ? confirmsAbsence || page[index].id > listedUpTo || isDeleted(page[index])
+        ? doubtsAbsence || page[index].id > listedUpTo || isDeleted(page[index])
         : !page[index].isIdentical
     }
-    for (index, object) in zip(unsettled, try Self.refresh(unsettled.map { page[$0] }, on: target))
-    {
+    for (index, object) in zip(unsettled, try replicas.refresh(unsettled.map { page[$0] })) {
       page[index] = object
     }
     let remaining: [ObjectVersions] = page.filter { !isDeleted($0) }
@@ -97,48 +102,6 @@ struct PartitionReader {
         changed.append(object)
       }
     }
-    return try Self.refresh(changed, on: target)
-  }
-
-  /// The objects with the version that the target has now.
-  static func refresh(
-    _ objects: [ObjectVersions], on target: CopyServer
-  ) throws(CopyError) -> [ObjectVersions] {
-    let responses = try target.lookUp(objects.map { $0.partition.objectPath($0.id) })
-    var result = objects
-    for (index, response) in responses.enumerated() {
-      guard !response.isDeleteConflict else {
-        result[index].target = try newestReplica(of: objects[index], on: target)
-        continue
-      }
-      let stored = StoredObject(JSONPieces(response.body), in: objects[index].partition)
-      guard response.status == 404 || stored != nil else {
-        throw CopyError(message: "\(target.base) does not respond like a Weaviate server")
-      }
-      result[index].target = response.status == 404 ? nil : stored
-    }
-    return result
-  }
-
-  /// Asks the replicas one by one, which works during a conflict; nil if none has the object.
-  private static func newestReplica(
-    of object: ObjectVersions, on target: CopyServer
-  ) throws(CopyError) -> StoredObject? {
-    let partition = object.partition
-    let holders = try ClusterMembers.holders(of: partition.collection, on: target) ?? [:]
-    let paths: [String] = Set(holders.values.joined()).sorted().map {
-      partition.replicaPath(object.id, on: $0) + "&include=vector"
-    }
-    // A node without the shard answers with an error.
-    let answers = target.getOnce(paths).filter { [200, 404].contains($0.status) }
-    guard let replicas = holders.values.map(\.count).max(), answers.count >= replicas else {
-      throw CopyError(
-        message: "a replica has deleted \(partition.label(object.id)), and not all others answer; "
-          + "run the same command again when all nodes are ready", isPartial: true)
-    }
-    return answers.filter { $0.status == 200 }
-      .compactMap { StoredObject(JSONPieces($0.body), in: partition) }.max {
-        $0.updated < $1.updated
-      }
+    return try replicas.refresh(changed)
   }
 }

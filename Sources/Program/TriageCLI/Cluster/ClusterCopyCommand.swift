@@ -16,8 +16,8 @@ enum ClusterCopyCommand: Command {
       isRepeatable: true),
     OptionSyntax(
       name: "--to", value: .text("URL"),
-      summary: "a node of the target cluster; data is sent to the first one, and objects are"
-        + " counted on each one at the end", isRepeatable: true),
+      summary: "a node of the target cluster; data is sent to the first one, and replicas are"
+        + " compared through all of them", isRepeatable: true),
     OptionSyntax(
       name: "--collection", value: .text("NAME"), summary: "copy only this collection",
       isRepeatable: true),

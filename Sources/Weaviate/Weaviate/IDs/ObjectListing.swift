@@ -58,7 +58,9 @@ package final class ObjectListing {
   }
 
   /// The same as the server sends them; `vectorLimit` asks for so many at most, with their vectors.
-  func rows(after id: String, vectorLimit: Int? = nil) throws(TestResult.Reason) -> [JSONValue] {
+  func rows(after id: String, vectorLimit: Int? = nil, keepsProperties: Bool = false)
+    throws(TestResult.Reason) -> [JSONValue]
+  {
     let include: String = vectorLimit == nil ? "" : "&include=vector"
     while true {
       let asked: Int = min(limit, maxLimit, vectorLimit ?? .max)
@@ -69,7 +71,8 @@ package final class ObjectListing {
         continue
       }
       failure = response.isSuccess ? nil : response.message
-      let rows: [JSONValue] = try NodeReader.value(of: response)["objects"]?.elements ?? []
+      let page: JSONValue = try NodeReader.value(of: response, keepsProperties: keepsProperties)
+      let rows: [JSONValue] = page["objects"]?.elements ?? []
       let bytesPerObject: Int = max(1, response.body.count / max(1, rows.count))
       limit = max(1, min(8 * limit, maxLimit, Self.plannedPageBytes / bytesPerObject))
       return rows

@@ -39,9 +39,9 @@ package struct ReplicaWalk {
     }
     if !comparison.differs, !first.differences.allSatisfy(mayBeInFlight) { waitForWrites() }
     let (lasting, end) = try confirm(first.differences, until: firstEnd)
-    let differences: [ReplicaDifference] = lasting.filter { !mayBeInFlight($0) }
-    comparison.recentDifferences += lasting.count - differences.count
-    for difference in differences { comparison.add(difference) }
+    let settled: [ReplicaDifference] = lasting.filter { !mayBeInFlight($0) }
+    comparison.recentDifferences += lasting.count - settled.count
+    let differences: [ReplicaDifference] = try count(settled)
     for (index, page) in pages.enumerated() {
       let listedLater: Int = lasting.count { $0.versions[index] != nil && page[$0.id] == nil }
       comparison.replicas[index].listed += page.keys.count { $0 <= end } + listedLater
@@ -49,6 +49,23 @@ package struct ReplicaWalk {
     cursor = end
     if !comparison.differs { comparison.agreedUntil = end }
     return differences
+  }
+
+  /// Counts and returns the differences in content; what was found stays if the time runs out.
+  private mutating func count(_ found: [ReplicaDifference]) throws(TestResult.Reason)
+    -> [ReplicaDifference]
+  {
+    let test = try SameContentTest(found, after: cursor, in: listings)
+    var differences: [ReplicaDifference] = found.filter { !test.mayPass($0) }
+    for difference in differences { comparison.add(difference) }
+    for candidate in found where test.mayPass(candidate) {
+      if try !test.passes(candidate) {
+        comparison.add(candidate)
+        differences.append(candidate)
+      }
+      if !comparison.differs { comparison.agreedUntil = candidate.id }
+    }
+    return differences.sorted { $0.id < $1.id }
   }
 
   /// Lists the page again; returns the differences that last, and the id that all listings reach.

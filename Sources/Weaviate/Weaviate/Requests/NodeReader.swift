@@ -46,10 +46,12 @@ package struct NodeReader {
     return transport.response(to: request)
   }
 
-  static func value(of response: HTTPResponse) throws(TestResult.Reason) -> JSONValue {
+  static func value(of response: HTTPResponse, keepsProperties: Bool = false)
+    throws(TestResult.Reason) -> JSONValue
+  {
     if !response.isSuccess, response.message.contains("api is disabled") { throw .graphQLOff }
-    guard response.status == 200, let value = JSONValue(response.body, leavingOut: ["properties"])
-    else {
+    let skipped: Set<String> = keepsProperties ? [] : ["properties"]
+    guard response.status == 200, let value = JSONValue(response.body, leavingOut: skipped) else {
       throw response.isDenied ? .hidden : response.failure == .timedOut ? .tooSlow : .noAnswer
     }
     return value

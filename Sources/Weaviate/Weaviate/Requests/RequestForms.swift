@@ -1,3 +1,4 @@
+import Basics
 import JSON
 
 extension HTTPRequest {
@@ -11,12 +12,15 @@ extension HTTPRequest {
   /// The path that reads an object from one replica, and changes none.
   ///
   /// The default level, QUORUM, repairs replicas, which can bring back a deleted object.
+  /// A `node` must hold the object's shard; without one, the asked node prefers its own replica.
   package static func readOnlyPath(
-    ofObject id: String, in collection: String, tenant: String? = nil, includesVector: Bool = false
+    ofObject id: String, in collection: String, tenant: String? = nil, includesVector: Bool = false,
+    node: String? = nil
   ) -> String {
     let include: String = includesVector ? "&include=vector" : ""
     let tenantQuery: String = tenant.map { "&tenant=\($0)" } ?? ""
-    return "/v1/objects/\(collection)/\(id)?consistency_level=ONE\(include)\(tenantQuery)"
+    let replica: String = node.map { "node_name=\($0.percentEncoded)" } ?? "consistency_level=ONE"
+    return "/v1/objects/\(collection)/\(id)?\(replica)\(include)\(tenantQuery)"
   }
 
   /// The body of a request to `/v1/graphql`.

@@ -128,7 +128,9 @@ struct RecoveryRounds {
     }
     all.ledger = ledger
     all.deletionDoubt = doubt
-    for node in opened.map(\.node) + [target] {
+    all.peers = try repair.nodes.map(repair.base)
+    all.completesReplicas = false
+    for node in opened.map(\.node) + repair.nodes {
       all.ownBearers[try repair.base(of: node)] = try repair.acceptedKey(of: node)
     }
     let report = copy(all)

@@ -16,7 +16,7 @@ struct ObjectVersions {
 
   /// Nil without a version.
   init?(_ versions: [StoredObject], in partition: CopyPartition) {
-    guard let newest = versions.max(by: { $0.updated < $1.updated }) else { return nil }
+    guard let newest = StoredObject.newest(of: versions) else { return nil }
     self.partition = partition
     self.newest = newest
     older = versions.filter { $0.updated < newest.updated }
@@ -55,7 +55,7 @@ struct ObjectVersions {
   /// Whether the target's version may be replaced: it is absent, or older than the newest.
   var isReplaceable: Bool {
     guard target != nil, targetTime >= newest.updated else { return true }
-    return isCopyOfOlderSource || justWritten.map(hasContent) == true
+    return isCopyOfOlderSource || isCopyWithoutVectors || justWritten.map(hasContent) == true
   }
 
   /// Whether the target's version, although written later, is the copy of an older source's.
@@ -67,6 +67,20 @@ struct ObjectVersions {
       target.updated != history.written
     else { return false }
     return older.contains(where: hasContent)
+  }
+
+  /// Whether the target's version is the newest one, but for vectors that an earlier copy lost.
+  ///
+  /// A copy edits an object only to write its references; any other edit is an application's.
+  private var isCopyWithoutVectors: Bool {
+    guard let target, !target.isEdited || !target.references.isEmpty else { return false }
+    let lost: [String] = newest.vectors.keys.filter { name in
+      target.vectors[name] == nil && !partition.derivedVectors.contains(name)
+    }
+    guard !lost.isEmpty else { return false }
+    var rest: StoredObject = newest
+    for name in lost { rest.vectors[name] = nil }
+    return hasContent(of: rest)
   }
 
   private func hasContent(of version: StoredObject) -> Bool {

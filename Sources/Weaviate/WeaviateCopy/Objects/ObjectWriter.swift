@@ -6,7 +6,7 @@ import Weaviate
 /// first is never overwritten. No route replaces an object conditionally.
 struct ObjectWriter {
   let partition: CopyPartition
-  let target: CopyServer
+  private let replicas: TargetReplicas
   private(set) var tally = CopyTally()
   /// The first objects that were replaced as copies of an older source.
   private(set) var replacedCopies: [String] = []
@@ -26,9 +26,11 @@ struct ObjectWriter {
 
   private typealias Failure = (object: ObjectVersions, message: String)
 
-  init(_ partition: CopyPartition, to target: CopyServer) {
+  private var target: CopyServer { replicas.target.server }
+
+  init(_ partition: CopyPartition, to replicas: TargetReplicas) {
     self.partition = partition
-    self.target = target
+    self.replicas = replicas
   }
 
   /// Writes the objects that the target lacks or has in an older version, and returns these.
@@ -102,9 +104,9 @@ struct ObjectWriter {
   ) throws(CopyError) -> [Failure] {
     var unreadable: [Failure] = []
     var others: [ObjectVersions] = []
-    for (before, object) in zip(taken, try PartitionReader.refresh(taken, on: target)) {
+    for (before, object) in zip(taken, try replicas.refresh(taken)) {
       if object.target == nil {
-        unreadable.append((object, "its id exists, but most replicas do not have it"))
+        unreadable.append((object, "its id exists, but no replica returns it"))
       } else if wereSent, object.hasValues {
         accept(before)
       } else {
@@ -161,7 +163,7 @@ struct ObjectWriter {
     _ objects: [ObjectVersions]
   ) throws(CopyError) -> [ObjectVersions] {
     var others: [ObjectVersions] = []
-    for (before, object) in zip(objects, try PartitionReader.refresh(objects, on: target)) {
+    for (before, object) in zip(objects, try replicas.confirm(objects)) {
       if object.hasValues { accept(before) } else { others.append(object) }
     }
     return replaceable(others)

@@ -36,8 +36,8 @@ struct ReferenceResolver {
     guard let id = beacon.id else { return nil }
     for collection in beacon.collection.map({ [$0] }) ?? partition.references[property] ?? [] {
       let tenant = tenantCollections.contains(collection) ? partition.tenant : nil
-      let query = tenant.map { "?tenant=\($0)" } ?? ""
-      let response = try server.get("/v1/objects/\(collection)/\(id)\(query)")
+      let response = try server.get(
+        HTTPRequest.readOnlyPath(ofObject: id, in: collection, tenant: tenant))
       if response.status == 200 { return Beacon(collection: collection, id: id) }
       guard response.status == 404 || response.message.contains("tenant not found") else {
         throw CopyError(

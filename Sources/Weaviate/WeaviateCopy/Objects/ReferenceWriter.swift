@@ -7,6 +7,7 @@ import Weaviate
 /// would add it twice.
 struct ReferenceWriter {
   let resolver: ReferenceResolver
+  let replicas: TargetReplicas
   /// The writes, and the reasons of failed ones; the comparison counts those.
   private(set) var tally = CopyTally()
 
@@ -92,7 +93,7 @@ struct ReferenceWriter {
         object.newest.references[property] ?? [], of: property)
     }
     // The page was looked up many requests ago.
-    let current = try PartitionReader.refresh([object], on: target).first?.target
+    let current = try replicas.confirm([object]).first?.target
     guard current?.updated == object.target?.updated else { return }
     let response = try target.sendWithRetries(
       .post, "/v1/batch/objects?consistency_level=ALL",

@@ -85,6 +85,23 @@ struct StoredObject: Equatable, Sendable {
 
   // MARK: Comparing
 
+  /// The latest of some versions; a repair can leave a replica with that time and without vectors.
+  static func newest(of versions: [StoredObject]) -> StoredObject? {
+    versions.max { ($0.updated, $0.vectors.count) < ($1.updated, $1.vectors.count) }
+  }
+
+  /// Whether its collection has named vectors, and it shows none.
+  func lacksNamedVectors(in partition: CopyPartition) -> Bool {
+    !partition.namedVectors.isEmpty && partition.namedVectors.isDisjoint(with: vectors.keys)
+  }
+
+  /// Whether both have the same properties, vectors and references, whatever their times are.
+  func hasSameContent(as other: StoredObject) -> Bool {
+    let lists: Set<String> = Set(references.keys).union(other.references.keys)
+    return differences(from: other).isEmpty && other.differences(from: self).isEmpty
+      && lists.allSatisfy { Beacon.match(references[$0] ?? [], other.references[$0] ?? []) }
+  }
+
   /// The names of the properties and vectors of `original` that this object lacks.
   ///
   /// References are not compared, nor is a vector that only this object has.

@@ -17,7 +17,7 @@ extension CollectionCopy {
           expected += try OwnCount.fetch(source.server, partition) ?? 0
         }
         var reader = reader(partition)
-        var writer = ObjectWriter(partition, to: target.server)
+        var writer = ObjectWriter(partition, to: replicas)
         defer { report.tally.add(writer.tally) }
         while let page = try reader.next(confirmsAbsence: false) {
           let written = try write(page.filter { self.stage(of: $0.newest) == stage }, with: &writer)
@@ -38,6 +38,7 @@ extension CollectionCopy {
   private func write(_ page: [ObjectVersions], with writer: inout ObjectWriter) throws(CopyError)
     -> [ObjectVersions]
   {
+    let page: [ObjectVersions] = try replicas.confirmRisky(page)
     try ledger?.announce(page)
     var failure: CopyError?
     do { _ = try writer.write(page) } catch { failure = error }
@@ -63,7 +64,7 @@ extension CollectionCopy {
     var done = 0
     try forEachPartition { partition throws(CopyError) in
       var reader = reader(partition)
-      var writer = ObjectWriter(partition, to: target.server)
+      var writer = ObjectWriter(partition, to: replicas)
       defer { addRewrites(writer.tally) }
       while let page = try reader.next(confirmsAbsence: false) {
         try followChanges(of: write(page, with: &writer), reader, withReferences: false)
@@ -81,12 +82,12 @@ extension CollectionCopy {
     for _ in 0..<Self.maxRewrites {
       let changed = try reader.changed(since: written)
       guard !changed.isEmpty else { return }
-      var writer = ObjectWriter(reader.partition, to: target.server)
-      written = try writer.write(changed)
+      var writer = ObjectWriter(reader.partition, to: replicas)
+      written = try writer.write(replicas.confirmRisky(changed))
       addRewrites(writer.tally)
       guard withReferences else { continue }
-      var references = ReferenceWriter(resolver: resolver(reader.partition))
-      written += try references.write(PartitionReader.refresh(changed, on: target.server))
+      var references = ReferenceWriter(resolver: resolver(reader.partition), replicas: replicas)
+      written += try references.write(replicas.refresh(changed))
     }
   }
 
@@ -109,7 +110,7 @@ extension CollectionCopy {
     var done = 0
     try forEachPartition(followsReferences: true) { partition throws(CopyError) in
       var reader = reader(partition)
-      var writer = ReferenceWriter(resolver: resolver(partition))
+      var writer = ReferenceWriter(resolver: resolver(partition), replicas: replicas)
       defer { report.tally.add(writer.tally) }
       while let page = try reader.next() {
         try followChanges(of: writer.write(page), reader, withReferences: true)
@@ -124,10 +125,10 @@ extension CollectionCopy {
     report.targets = nodes.map { CopyReport.Count(server: $0.base) }
     report.sources = sources.map { CopyReport.Count(server: $0.server.base) }
     writingSamples = writingSamples ?? report.tally.entries
-    var replicas = ReplicaCheck(
-      target: target.server, factor: (target.collections[name] ?? settings).schema.factor)
+    replicas.forgetLayout()
+    var check = ReplicaCheck(replicas, partitions: tenants.count)
     try forEachPartition(followsReferences: true) { partition throws(CopyError) in
-      try replicas.begin(partition)
+      try check.begin(partition)
       var reader = reader(partition)
       var comparison = ObjectComparison(resolver: resolver(partition))
       defer { report.tally.add(comparison.tally) }
@@ -138,7 +139,7 @@ extension CollectionCopy {
           let arrived: [String] = page.filter { $0.target != nil }.map(\.id)
           report.arrivedIDs = Array(arrived.prefix(CopyReport.Collection.maxArrivedIDs))
         }
-        replicas.check(page)
+        try check.check(page, from: sources(of: partition).map(\.server))
         let done = report.tally.compared + comparison.tally.compared
         show(.comparison, done: done, of: report.tally.read)
       }
@@ -149,9 +150,9 @@ extension CollectionCopy {
     }
     report.gaps.removeAll(where: replicaFindings.contains)
     report.remarks.removeAll(where: replicaFindings.contains)
-    report.gaps += replicas.gaps
-    report.remarks += replicas.remarks
-    replicaFindings = replicas.gaps + replicas.remarks
+    report.gaps += check.gaps
+    report.remarks += check.remarks
+    replicaFindings = check.gaps + check.remarks
   }
 
   /// Counts what would become of the objects that both sides have; no tenant is activated.
@@ -161,6 +162,7 @@ extension CollectionCopy {
         && sources.allSatisfy { $0.knownTenants(of: name)?.states[tenant] != .inactive }
     }
     var tally = CopyTally()
+    var obstacle: String?
     var partition = partition
     for tenant in settings.schema.hasTenants ? active.map(Optional.some) : [nil] {
       partition.tenant = tenant
@@ -170,9 +172,13 @@ extension CollectionCopy {
         let others = page.filter { $0.target != nil && !$0.hasValues }
         tally.replaced += others.count(where: \.isReplaceable)
         tally.kept += others.count { !$0.isReplaceable }
+        for object in page where obstacle == nil {
+          if try replicas.isRisky(object) { obstacle = try replicas.obstacle(in: partition) }
+        }
       }
     }
     report.forecast = tally
+    if let obstacle { report.gaps.append(obstacle) }
     let known = target.knownTenants(of: name)?.states ?? [:]
     if tenants.keys.count(where: { known[$0] != nil }) > active.count {
       report.remarks.append("inactive tenants were not read; their older objects are replaced too")

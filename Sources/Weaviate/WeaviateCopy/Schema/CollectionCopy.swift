@@ -8,6 +8,7 @@ package final class CollectionCopy {
   /// The sources that have the collection.
   let sources: [CopySide]
   let target: CopySide
+  let replicas: TargetReplicas
   var report: CopyReport.Collection
   /// The tenants that can be copied, each with its state on the sources.
   private(set) var tenants: [String: TenantStates.State] = [:]
@@ -43,13 +44,14 @@ package final class CollectionCopy {
   private static let maxActive = 20
 
   /// Nil if no source has the collection.
-  init?(_ name: String, from all: [CopySide], to target: CopySide) {
+  init?(_ name: String, from all: [CopySide], to target: CopySide, at addresses: [CopyServer]) {
     sources = all.filter { $0.collections[name] != nil }
     let versions = sources.compactMap { $0.collections[name] }
     guard var merged = versions.first else { return nil }
     for other in versions.dropFirst() { merged.merge(other) }
     settings = merged
     self.target = target
+    replicas = TargetReplicas(of: merged, on: target, servers: addresses)
     report = CopyReport.Collection(name: name, isNew: target.collections[name] == nil)
     report.sources = sources.map { CopyReport.Count(server: $0.server.base) }
     if Set(versions.map(\.schema.hasTenants)).count > 1 {
@@ -110,7 +112,7 @@ package final class CollectionCopy {
   // MARK: Partitions
 
   func reader(_ partition: CopyPartition) -> PartitionReader {
-    PartitionReader(partition, from: sources(of: partition).map(\.server), to: target.server)
+    PartitionReader(partition, from: sources(of: partition).map(\.server), to: replicas)
   }
 
   func resolver(_ partition: CopyPartition) -> ReferenceResolver {

@@ -57,6 +57,7 @@ package struct CollectionSettings {
       guard let name = property["name"]?.string, NodeQuery.isPlain(name) else { continue }
       partition.references[name] = Self.targets(property).filter(NodeQuery.isPlain)
     }
+    partition.namedVectors = Set(vectors.keys).subtracting([StoredObject.unnamedVector])
     partition.derivedVectors = Set(vectors.filter(\.value.isDerived).keys)
     partition.droppedVectors = Set(namedVectors.keys).subtracting(vectors.keys)
     return partition
@@ -136,6 +137,16 @@ package struct CollectionSettings {
         return .object(property)
       })
     return .object(members)
+  }
+
+  /// The batch that writes an object again as a server has returned it; nil if that would change it.
+  package func batch(rewriting response: [UInt8], tenant: String?) -> String? {
+    var partition: CopyPartition = partition
+    partition.tenant = tenant
+    guard blocker == nil, let object = StoredObject(JSONPieces(response), in: partition) else {
+      return nil
+    }
+    return StoredObject.batch([object], in: partition)
   }
 
   /// The body that updates this collection with a named vector of another one.

@@ -112,7 +112,7 @@ struct CopyTargetTests {
       if request.path.hasPrefix("/v1/nodes") {
         return .init(200, text: #"{"nodes":[\#(nodes.joined(separator: ","))]}"#)
       }
-      if request.method == "GET", request.query["consistency_level"] == "ALL", isRepaired {
+      if request.path == "/v1/batch/objects", isRepaired {
         isBehind.withLock { $0 = false }
       }
       return request.query["node_name"] == "b" && isBehind.withLock { $0 } ? .init(404) : nil

@@ -148,7 +148,7 @@ struct ReplicatedCollection {
   }
 
   private static func object(_ id: Int, version: Int) -> String {
-    #"{"id":"\#(id)","lastUpdateTimeUnix":\#(version),"vector":[1]}"#
+    #"{"id":"\#(id)","lastUpdateTimeUnix":\#(version),"vector":[\#(version)]}"#
   }
 
   private static func success(_ text: String) -> HTTPResponse {

@@ -110,10 +110,12 @@ final class SimulatedCluster: RepairHost, NodeTransport {
         """
     }
     func id(_ number: Int) -> String { "\(10_000 + number)" }
+    let properties = #""properties":{"version":\#(own.version)}"#
     func object(_ number: Int) -> String {
       let vector: String =
         number < own.withoutVector ? "" : #","vector":[1],"vectors":{"title":[1],"body":[1]}"#
-      return #"{"id":"\#(id(number))","lastUpdateTimeUnix":\#(own.version)\#(vector)}"#
+      return
+        #"{"id":"\#(id(number))","lastUpdateTimeUnix":\#(own.version),\#(properties)\#(vector)}"#
     }
     if path.hasPrefix("/v1/objects/") {
       return (0..<own.objects).first { path.contains(id($0)) }.map(object)
