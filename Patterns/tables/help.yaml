@@ -328,7 +328,8 @@
   discussion:
     - >-
       Waits until all nodes are ready, follow one leader, see each other, have the same collections,
-      hold the same ids and versions, and find every object by its vector. It waits while replicas
+      hold the same ids and versions, and find every object by its vector. It compares the
+      properties and vectors of a sample on each replica. It waits while replicas
       fill, and two minutes for anything else. Then it ends an open repair: it checks the data
       against the list made before the repair, starts the clients again, and lists what is lost,
       left behind or unchecked.

@@ -13,6 +13,7 @@ struct DataCheck {
   var unlisted: Set<String> = []
   /// The way on for each problem that a report does not show.
   var next: [String: String] = [:]
+  var content = ContentCheck()
 }
 
 /// The checks that take too long for a report: every tenant, and every id and version.
@@ -27,7 +28,9 @@ extension ClusterRepair {
           .unknown(.inactive)
       }
       for partition in active where check.results[partition.displayName] != .passed {
-        let problem: Pending? = try problem(of: partition, in: collection, &check)
+        let problem: Pending? =
+          try problem(of: partition, in: collection, &check)
+          ?? contentProblem(of: partition, in: collection, among: active.count, &check)
         check.results[partition.displayName] = problem == nil ? .passed : .failed
         guard let problem else { continue }
         first = Pending(first?.phrase ?? problem.phrase, count: (first?.count ?? 0) + problem.count)

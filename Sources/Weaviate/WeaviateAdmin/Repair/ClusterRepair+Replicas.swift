@@ -147,6 +147,7 @@ extension ClusterRepair {
       emptied[name] ?? []
     }
     try readAtAll(unequal)
+    try restoreVectors(in: all)
   }
 
   /// Reads every object at consistency ALL; missed deletes must be settled first.

@@ -86,7 +86,8 @@ extension ClusterRepair {
     }
     guard collection.factor > 1 else { return try rebuildIndexes(of: name, [], on: node) }
     try requireCopy(of: collection, on: nodes.filter { $0 != node })
-    if let problem = try replicaProblem(of: CopyPartition(collection: name)) {
+    let partition = CopyPartition(collection: name)
+    if let problem = try replicaProblem(of: partition) ?? vectorProblem(of: collection) {
       throw refusal(
         .replicasDiffer, problem.phrase,
         next: "Run `\(command("fill --read --yes"))`, and then {command} again")

@@ -41,7 +41,7 @@ extension ClusterRepair {
     let unaccounted: String? = try unaccountedOldData(journal)
     var emptied: [String] = []
     if let stored, unaccounted == nil { emptied = try shardLosses(stored, journal, &check) }
-    var verdict = ClusterVerdict(nodeCount: nodes.count)
+    var verdict = ClusterVerdict(nodeCount: nodes.count, sampled: check.content.compared)
     try addShortfalls(wholeness, check, journal, to: &verdict)
     try releaseClients(journal, &verdict)
     try record {
@@ -71,7 +71,10 @@ extension ClusterRepair {
     if let onlyInOldData { verdict.remarks.append(onlyInOldData) }
     let isInDoubt: Bool =
       !verdict.losses.isEmpty || unaccounted != nil || vanished != nil || onlyInOldData != nil
-    let keepsData: Bool = isInDoubt || !journal.left.isEmpty || !ended.guessedSettings.isEmpty
+    verdict.remarks += check.content.vectorRemarks
+    let keepsData: Bool =
+      isInDoubt || !journal.left.isEmpty || !ended.guessedSettings.isEmpty
+      || !check.content.allowsRemoval
     verdict.hasOldFiles = try listLeftovers(journal, keepsData: keepsData)
     check.unseen.formUnion(try blindSpots(journal))
     for part in check.unseen.sorted() { host.log("not checked: \(part)") }
@@ -83,6 +86,7 @@ extension ClusterRepair {
   private func blindSpots(_ journal: RepairJournal) throws -> [String] {
     var phrases: [String] = [
       "whether an object that no replica holds was deleted or lost",
+      "the properties and vectors of objects outside the sample",
       "up to three partly indexed objects in each vector index",
     ]
     guard journal.isOpen, !journal.aside.isEmpty else { return phrases }

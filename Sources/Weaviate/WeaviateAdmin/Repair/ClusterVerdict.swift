@@ -1,6 +1,10 @@
+import Findings
+
 /// The last word on a cluster whose nodes have joined, and whose replicas agree.
 package struct ClusterVerdict: Equatable, Sendable {
   var nodeCount: Int
+  /// The objects whose properties and vectors were read singly from each replica.
+  var sampled: Int = 0
   /// What is lost, or may be.
   var losses: [String] = []
   /// The faults that remain, and the data that was left on purpose.
@@ -16,12 +20,18 @@ package struct ClusterVerdict: Equatable, Sendable {
 
   package var isWhole: Bool { losses.isEmpty && shortfalls.isEmpty }
 
+  private var state: String {
+    let sample: String = "a sample of \(Phrase.count(sampled, "object"))"
+    guard nodeCount > 1 else {
+      return "the node is ready, and its objects can be read"
+        + (sampled > 0 ? " (\(sample) with properties and vectors)" : "")
+    }
+    return "one cluster of \(nodeCount) nodes, replicas agree, objects can be read"
+      + (sampled > 0 ? " (properties and vectors compared in \(sample))" : "")
+  }
+
   /// The verdict in words; scripts read the first one.
   package var line: String {
-    let state: String =
-      nodeCount == 1
-      ? "the node is ready, and its objects can be read"
-      : "one cluster of \(nodeCount) nodes, replicas agree, objects can be read"
     guard !isWhole else { return (["verified: \(state)"] + remarks).joined(separator: "; ") }
     let warning =
       "warning: \(state), but \((losses + shortfalls + remarks).joined(separator: "; "))"
