@@ -33,6 +33,10 @@ rules:
       - 'not_a_dets_file'
       - 'segments are not sequential'
       - 'Bad magic header in {name} log'
+    replaces-data: true
+    examples:
+      no-match:
+        - 'could not read block 7 in file "/data/main.db": No space left on device'
   - role: hint
     class: data-damaged
     match:
@@ -79,3 +83,7 @@ rules:
       - 'needs repair'
       - 'invalid database'
       - 'invaliddata'
+    replaces-data: true
+    examples:
+      no-match:
+        - 'cannot verify the checksum of /data/main.db: Permission denied'

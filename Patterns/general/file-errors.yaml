@@ -550,7 +550,12 @@ rules:
       - '404 Not Found - GET'
       - 'Temporary failure '
       - 'Could not resolve '
-      - {class: data-damaged, match: 'not in gzip format'}
+      - match: 'not in gzip format'
+        class: data-damaged
+        replaces-data: true
+        examples:
+          no-match:
+            - 'not in gzip format: Permission denied'
   - states: unspecified
     match:
       - '^{:host}Error: '

@@ -28,12 +28,15 @@ rules:
     object: AdGuardHome.yaml
     meaning: The configuration is not valid YAML.
     fix: Copy the file first. Then correct it, or restore a backup; changes since the backup are lost.
+    replaces-data: true
     source: AdguardTeam/AdGuardHome internal/configmigrate/migrator.go @75e43ab5
     examples:
       match:
         - |
           adguardhome-1  | parsing config file for upgrade: yaml: control characters are not allowed
           adguardhome-1 exited with code 1
+      no-match:
+        - 'parsing config file for upgrade: Permission denied'
   - match: 'unknown current schema version'
     class: data-version
     object: schema_version

@@ -28,12 +28,15 @@ rules:
     object: '{path}'
     meaning: The list of watches or proxies is truncated.
     fix: Copy the folder, then restore the JSON file from a backup; changes since the backup are lost. The next line says where the file is invalid.
+    replaces-data: true
     source: dgtlmoon/changedetection.io changedetectionio/__init__.py @fce24780
     examples:
       match:
         - |
           changedetection-1  | 2026-01-05 10:00:00.000 | CRITICAL | changedetectionio:main:145 - ERROR: JSON DB or Proxy List JSON at '/datastore/url-watches.json' appears to be corrupt, aborting.
           changedetection-1 exited with code 1
+      no-match:
+        - 'ERROR: JSON DB or Proxy List JSON at ''/data/main.db'' appears to be corrupt, aborting: No space left on device'
   - match: "ERROR: Directory path for the datastore '{path}' does not exist, cannot start"
     class: file-missing
     object: '{path}'

@@ -11,7 +11,11 @@ rules:
     object: dind-rootless
     meaning: The host does not allow rootless Docker.
     fix: Do what the line says on the host, or use the tag dind instead of dind-rootless.
+    replaces-data: true
     source: docker-library/docker dockerd-entrypoint.sh @3289af88
+    examples:
+      no-match:
+        - 'attempting to run rootless dockerd but: Permission denied'
   - match: 'mount: permission denied (are you root?)'
     class: kernel-setting
     object: privileged

@@ -33,10 +33,13 @@ rules:
     class: data-damaged
     object: /data
     meaning: The saved data cannot be loaded; the line says why.
-    fix: Stop it, keep a copy of the volume, and start with an older snapshot file; changes since that snapshot are lost.
+    fix: Read the reason in the line. Only if the snapshot is damaged, stop it, keep a copy of the volume, and start with an older snapshot file; changes since that snapshot are lost.
+    replaces-data: true
     source: dragonflydb/dragonfly src/server/server_family.cc @f8eca6d0
     examples:
       match:
         - |
           dragonfly-1  | Failed to load snapshot with error: Invalid RDB checksum
           dragonfly-1 exited with code 1
+      no-match:
+        - 'Failed to load snapshot with error: No space left on device'

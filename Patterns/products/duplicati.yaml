@@ -39,12 +39,15 @@ rules:
     object: '{found}'
     meaning: A newer version of the program has written this database.
     fix: Use the newer image again. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
+    replaces-data: true
     source: duplicati/duplicati Duplicati/Library/SQLiteHelper/Strings.cs @66cfb242
     examples:
       match:
         - |
           duplicati-1  | The database has version 9 but the largest supported version is 8.
           duplicati-1 exited with code 1
+      no-match:
+        - 'The database has version 7 but the largest supported version is 7: Permission denied'
   - match: 'Unable to read the parameters file "{file}", reason: {cause}'
     class: file-missing
     object: '{file}'

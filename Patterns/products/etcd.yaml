@@ -38,7 +38,11 @@ rules:
     object: '--data-dir'
     meaning: This member was taken out of the cluster.
     fix: Check with etcdctl member list on another member that this one was removed and that the others are healthy. Only then move its data folder aside, and add it again with member add.
+    replaces-data: true
     source: etcd-io/etcd server/etcdserver/server.go @c34dc7ee
+    examples:
+      no-match:
+        - 'data-dir used by this member must be removed: No space left on device'
 
   - id: etcd/alarm-disarmed
     title: 'The space alarm of etcd was disarmed'
@@ -84,6 +88,10 @@ rules:
       - match: 'walpb: crc mismatch'
         class: data-damaged
         any-program: true
+        replaces-data: true
+        examples:
+          no-match:
+            - 'walpb: crc mismatch: Permission denied'
       - match: 'failed to recover v3 backend from snapshot'
         class: data-damaged
         object: '--data-dir'

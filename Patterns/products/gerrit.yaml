@@ -25,12 +25,15 @@ rules:
     object: '{needed}'
     meaning: A newer Gerrit has written these data.
     fix: Use the newer image again. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
+    replaces-data: true
     source: GerritCodeReview/gerrit NoteDbSchemaVersionCheck.java
     examples:
       match:
         - |
           gerrit-1  | Unsupported schema version 185; expected schema version 184. Downgrade is not supported
           gerrit-1 exited with code 1
+      no-match:
+        - 'expected schema version 7. Downgrade is not supported: No space left on device'
   - match: 'Initializing Gerrit site ...'
     role: noise
     meaning: Normal at the first start.

@@ -14,12 +14,15 @@ rules:
     object: '{version}'
     meaning: The image is older than the data.
     fix: Use at least the version that wrote the data. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
+    replaces-data: true
     source: go-gitea/gitea models/migrations/migrations.go @001808a182e8
     examples:
       match:
         - |
           gitea-1  | Your database (migration version: 312) is for a newer Gitea, you can not use the newer database for this old Gitea release (299).
           gitea-1 exited with code 1
+      no-match:
+        - 'Your database (migration version: 7) is for a newer Gitea, you can not use the newer database for this old Gitea release (7): Permission denied'
   - match: 'Gitea no longer supports auto-migration from your previously installed version.'
     class: data-version
     object: version

@@ -72,12 +72,15 @@ rules:
     object: /var/lib/grafana/grafana.db
     meaning: The SQLite file is damaged, usually after a full disk or a hard stop.
     fix: Stop the container, keep a copy of grafana.db, and restore a backup of it; changes since the backup are lost.
+    replaces-data: true
     source: grafana/grafana
     examples:
       match:
         - |
           grafana-1  | database disk image is malformed
           grafana-1 exited with code 1
+      no-match:
+        - 'database disk image is malformed: No space left on device'
   - role: noise
     match:
       - "can't read datasource provisioning files from directory{}no such file or directory"

@@ -22,12 +22,15 @@ rules:
     object: config.json
     meaning: The settings file is not valid JSON.
     fix: Copy config.json, then correct it at the location in the error below. You can also restore it from the backups folder; changes since the backup are lost.
+    replaces-data: true
     source: homebridge/homebridge src/server.ts @50f91541
     examples:
       match:
         - |
           homebridge-1  | There was a problem reading your config.json file.
           homebridge-1 exited with code 1
+      no-match:
+        - 'There was a problem reading your config.json file: Permission denied'
   - match: 'No plugin was found for the platform "{name}" in your config.json.'
     class: module-missing
     object: '{name}'

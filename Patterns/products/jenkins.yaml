@@ -33,13 +33,16 @@ rules:
     class: data-damaged
     object: '{file}.xml'
     meaning: An XML file of the home folder cannot be parsed, after a full disk or a downgrade.
-    fix: Copy that file, then repair its XML or restore it from a backup, which loses later changes. Deleting it loses the job or setting in it.
+    fix: Read the exception below it, which may only be a denied permission. If the XML is damaged, copy that file, then repair it or restore it from a backup, which loses later changes. Deleting it loses the job or setting in it.
+    replaces-data: true
     source: jenkinsci/jenkins core/src/main/java/hudson/XmlFile.java @ff9430ee1d
     examples:
       match:
         - |
           jenkins-1  | java.io.IOException: Unable to read /var/jenkins_home/config.xml
           jenkins-1 exited with code 1
+      no-match:
+        - 'Unable to read main.xml: No space left on device'
   - match: 'Unable to create the home directory ‘{home}’. This is most likely a permission problem.'
     class: path-not-permitted
     object: '{home}'

@@ -25,7 +25,11 @@ rules:
     object: appendonly.aof
     meaning: The append-only file is corrupt.
     fix: Copy the file first, then run keydb-check-aof --fix on it; all writes after the first damaged one are lost.
+    replaces-data: true
     source: Snapchat/KeyDB src/aof.cpp @603ebb27
+    examples:
+      no-match:
+        - 'Bad file format reading the append only file: make a backup of your AOF file, then use ./keydb-check-aof --fix: Permission denied'
   - match: "Can't open the append-only file: {cause}"
     class: path-not-permitted
     object: /data

@@ -70,7 +70,11 @@ rules:
     object: .kibana
     meaning: An earlier upgrade was interrupted, or two instances start at once.
     fix: Run only one instance. If no other one runs, take a snapshot and check that the index in the line is not the only copy of your saved objects; only then delete it.
+    replaces-data: true
     source: seen in public reports
+    examples:
+      no-match:
+        - 'Another Kibana instance appears to be migrating the index: No space left on device'
   - match: 'Reason: missing authentication credentials'
     class: wrong-credentials
     object: ELASTICSEARCH_PASSWORD

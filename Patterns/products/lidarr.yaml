@@ -41,12 +41,15 @@ rules:
     object: config.xml
     meaning: The settings file was truncated.
     fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost. Deleting the file loses the API key and the login.
+    replaces-data: true
     source: Lidarr/Lidarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0501e615
     examples:
       match:
         - |
           lidarr-1  | /config/config.xml is corrupt. Please delete the config file and Lidarr will recreate it.
           lidarr-1 exited with code 1
+      no-match:
+        - '/data/main.db is corrupt. Please delete the config file and Lidarr will recreate it: No space left on device'
   - match: 'Lidarr does not have access to config file: {file}.'
     class: path-not-permitted
     object: '{file}'
@@ -63,12 +66,15 @@ rules:
     object: '{file}'
     meaning: The SQLite database is malformed.
     fix: Stop the container, keep a copy of {file}, and put back the newest database from /config/Backups; changes since the backup are lost.
+    replaces-data: true
     source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
     examples:
       match:
         - |
           lidarr-1  | Database file: /config/lidarr.db is corrupt, restore from backup if available.
           lidarr-1 exited with code 1
+      no-match:
+        - 'Database file: /data/main.db is corrupt, restore from backup if available: Permission denied'
   - match: 'Failure to connect to Postgres DB, {count} retries remaining'
     class: connection-refused
     object: LIDARR__POSTGRES__HOST
@@ -80,12 +86,15 @@ rules:
     object: lidarr.db
     meaning: The database is locked, damaged or newer; the inner exception tells which.
     fix: Keep /config off network shares. If the database is malformed, copy it and then restore a backup; changes since the backup are lost.
+    replaces-data: true
     source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
     examples:
       match:
         - |
           lidarr-1  | Error creating main database: database disk image is malformed
           lidarr-1 exited with code 1
+      no-match:
+        - 'Error creating main database: No space left on device'
   - match: 'Logging database is corrupt, attempting to recreate it automatically'
     role: noise
     meaning: Only the log database is recreated; the music data is another file.

@@ -53,12 +53,15 @@ rules:
     object: users.db
     meaning: A newer LLDAP has written this database.
     fix: Use the newer image again. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
+    replaces-data: true
     source: lldap/lldap crates/sql-backend-handler/src/sql_migrations.rs @9cc54ab0
     examples:
       match:
         - |
           lldap-1  | DB version downgrading is not supported
           lldap-1 exited with code 1
+      no-match:
+        - 'DB version downgrading is not supported: Permission denied'
   - match: '[entrypoint] Config file is not readable.'
     class: path-not-permitted
     object: /data/lldap_config.toml

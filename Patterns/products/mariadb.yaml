@@ -52,18 +52,25 @@ rules:
     object: /var/lib/mysql/aria_log_control
     meaning: A log of the system tables is damaged, usually after a hard stop.
     fix: Copy the volume first, then do what the line says.
+    replaces-data: true
     source: seen in public reports
+    examples:
+      no-match:
+        - 'Aria recovery failed. Please run aria_chk -r on all Aria tables: No space left on device'
   - match: "Can't open and lock privilege tables: Table 'mysql.{table}' doesn't exist"
     class: database-not-prepared
     object: mysql.{table}
     meaning: 'The system tables are missing: the first start was interrupted, or a wrong or half-empty folder is mounted.'
     fix: 'Look into the volume first. If it holds data of yours, copy it and restore a backup; changes since the backup are lost. If the first start was interrupted, mount a new volume: the image initialises only a folder that has no mysql folder in it.'
+    replaces-data: true
     source: AzuraCast/AzuraCast#6307; docker-library/docs mariadb/content.md @c4a9ba41
     examples:
       match:
         - |
           mariadb-1  | Can't open and lock privilege tables: Table 'mysql.db' doesn't exist
           mariadb-1 exited with code 1
+      no-match:
+        - 'Can''t open and lock privilege tables: Table ''mysql.main'' doesn''t exist: Permission denied'
   - match: 'skipped due to $MARIADB_AUTO_UPGRADE{cause}'
     class: database-not-prepared
     object: MARIADB_AUTO_UPGRADE

@@ -33,12 +33,15 @@ rules:
     object: VERSION
     meaning: The file VERSION is empty or missing, usually after a full disk or a wrong mount.
     fix: Check that the right folder is mounted. If it is, copy it and then restore a backup; changes since the backup are lost.
+    replaces-data: true
     source: meilisearch/meilisearch crates/meilisearch-types/src/versioning.rs @5cb2f2e9
     examples:
       match:
         - |
           meilisearch-1  | Version file is corrupted and thus Meilisearch is unable to determine the version of the database.
           meilisearch-1 exited with code 1
+      no-match:
+        - 'Version file is corrupted and thus Meilisearch is unable to determine the version of the database: No space left on device'
   - match: 'The provided API key is invalid.'
     class: wrong-credentials
     meaning: The client uses an unknown key.

@@ -12,12 +12,15 @@ rules:
     object: '{found}'
     meaning: A newer Memos has written this database.
     fix: Use the newer image again. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
+    replaces-data: true
     source: usememos/memos store/migrator.go @76a76292
     examples:
       match:
         - |
           memos-1  | cannot downgrade schema version from 0.25.1 to 0.24.2
           memos-1 exited with code 1
+      no-match:
+        - 'cannot downgrade schema version from 7 to 7: Permission denied'
   - match: 'is not writable, using current directory'
     class: path-not-permitted
     object: /var/opt/memos

@@ -119,12 +119,15 @@ rules:
     object: /data/db
     meaning: 'The storage engine hit an unrecoverable error; the lines before say which: a full disk, a damaged file or too many open files.'
     fix: Read the lines before, and check disk space and owner. Copy the volume before you try any repair or restore a backup; changes since the backup are lost.
+    replaces-data: true
     source: seen in public reports; MongoDB manual, Recover a Standalone after an Unexpected Shutdown
     examples:
       match:
         - |
           mongo-1  | WT_PANIC: WiredTiger library panic
           mongo-1 exited with code 1
+      no-match:
+        - 'WT_PANIC: WiredTiger library panic: No space left on device'
   - match: 'Our replica set config is invalid or we are not a member of it'
     class: cluster-membership
     object: rs.initiate

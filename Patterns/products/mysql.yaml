@@ -75,12 +75,15 @@ rules:
     object: ib_logfile0
     meaning: The first start was interrupted, or the log files were deleted after a crash.
     fix: Copy the data folder, then restore a backup; changes since the backup are lost.
+    replaces-data: true
     source: seen in public reports; MySQL 9.5 manual, InnoDB Recovery
     examples:
       match:
         - |
           mysql-1  | Cannot create redo log files because data files are corrupt or the database was not shut down cleanly
           mysql-1 exited with code 1
+      no-match:
+        - 'Cannot create redo log files because data files are corrupt or the database was not shut down cleanly: Permission denied'
   - match: 'Cannot boot server version {to} on data directory built by version {from}. Downgrade is not supported'
     class: data-version
     object: '{from} to {to}'

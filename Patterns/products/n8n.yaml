@@ -24,12 +24,15 @@ rules:
     object: '{path}'
     meaning: The settings file is damaged.
     fix: Copy the damaged file first, because the key in it is needed for the credentials. Then restore it from a backup with the same key.
+    replaces-data: true
     source: n8n-io/n8n packages/core/src/instance-settings/instance-settings.ts @041638865a3d
     examples:
       match:
         - |
           n8n-1  | Error parsing n8n-config file "/home/node/.n8n/config". It does not seem to be valid JSON.
           n8n-1 exited with code 1
+      no-match:
+        - 'Error parsing n8n-config file "/data/main.db". It does not seem to be valid JSON: No space left on device'
   - match: "n8n's port {port} is already in use. Do you have another instance of n8n running already?"
     class: port-taken
     object: '{port}'

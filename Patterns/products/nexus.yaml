@@ -29,12 +29,15 @@ rules:
     meaning: 'The old OrientDB store cannot be opened: wrong owner, or damage after a hard stop.'
     fix: Check that the user of the container may write to {path}. If it may, copy the volume and restore a backup of the database; changes since the backup are lost.
     versions: "<3.71"
+    replaces-data: true
     source: sonatype/docker-nexus#96
     examples:
       match:
         - |
           nexus-1  | Cannot open local storage '/nexus-data/db/config'
           nexus-1 exited with code 1
+      no-match:
+        - 'Cannot open local storage ''/data/main.db'': Permission denied'
   - match: 'The database is read only; SQL statement'
     class: path-not-permitted
     object: nexus.mv.db

@@ -60,7 +60,11 @@ rules:
     object: keys.json
     meaning: The key file is damaged.
     fix: 'Check the owner of {file}. If its JSON is damaged, move it away: new keys are made, and users log in again.'
+    replaces-data: true
     source: NginxProxyManager/nginx-proxy-manager backend/lib/config.js @a62c2a6d
+    examples:
+      no-match:
+        - 'Could not read JWT key pair from config file: /data/main.db: No space left on device'
   - match: 'bind() to {address}:{port} failed (98: Address already in use)'
     class: port-taken
     object: '80'

@@ -36,12 +36,15 @@ rules:
     object: '{name}'
     meaning: A TypeORM migration raised an error.
     fix: Fix the error. If the step was not in a transaction, copy the current database and then restore the backup; changes since the backup are lost.
+    replaces-data: true
     source: typeorm/typeorm src/migration/MigrationExecutor.ts @281bfba42
     examples:
       match:
         - |
           node-orms-1  | Migration "AddOrders1767607200000" failed, error: this version of MySQL doesn't yet support 'multiple triggers with the same action time and event for one table'
           node-orms-1 exited with code 1
+      no-match:
+        - 'Migration "main" failed, error: Permission denied'
   - match: '{driver} package has not been found installed. Please run "npm install {package}".'
     class: module-missing
     object: '{package}'

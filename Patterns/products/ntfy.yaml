@@ -33,12 +33,15 @@ rules:
     object: cache-file, auth-file
     meaning: A newer ntfy has written this database.
     fix: Use the newer image again. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
+    replaces-data: true
     source: binwiederhier/ntfy server/message_cache.go @81a486ad
     examples:
       match:
         - |
           ntfy-1  | unexpected schema version: version 13 is higher than current version 12
           ntfy-1 exited with code 1
+      no-match:
+        - 'unexpected schema version: version 7 is higher than current version 7: No space left on device'
   - match: 'if set, base-url must'
     class: setting-invalid
     object: base-url

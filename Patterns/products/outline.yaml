@@ -59,12 +59,15 @@ rules:
     object: postgres
     meaning: The migrations could not be checked or run.
     fix: Read the error below it. If a step was interrupted, copy the current database and then restore the backup; changes since the backup are lost.
+    replaces-data: true
     source: outline/outline server/utils/startup.ts @d77dcdf853
     examples:
       match:
         - |
           outline-1  | Failed to run database migration checks
           outline-1 exited with code 1
+      no-match:
+        - 'Failed to run database migration checks: Permission denied'
   - match: 'Enforced https was disabled with FORCE_HTTPS env variable'
     role: noise
     meaning: Expected with the current settings.

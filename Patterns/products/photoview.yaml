@@ -21,12 +21,15 @@ rules:
     class: data-version
     meaning: The schema cannot be migrated to this version.
     fix: Copy the current database first. Then fix the error in the line, or restore a backup with the earlier image; changes since the backup are lost.
+    replaces-data: true
     source: photoview/photoview api/server.go @91cbeb41
     examples:
       match:
         - |
           photoview-1  | Could not migrate database: unsupported file format
           photoview-1 exited with code 1
+      no-match:
+        - 'Could not migrate database: No space left on device'
   - match: 'Could not initialize face detector: {cause}'
     class: file-missing
     object: '/app/data/models'

@@ -45,11 +45,14 @@ rules:
     object: pihole.toml
     meaning: The settings file is damaged.
     fix: Copy the file first. Then correct the line, or restore a backup; changes since the backup are lost.
+    replaces-data: true
     source: pi-hole/FTL src/config/toml_reader.c @8d1add8d
     examples:
       match:
         - |
           pihole-1  | Cannot parse config file: line 12: missing =
+      no-match:
+        - 'Cannot parse config file: Permission denied'
   - match: 'ignoring query from non-local network {} (logged only once)'
     class: refused-by-policy
     object: FTLCONF_dns_listeningMode

@@ -12,12 +12,15 @@ rules:
     object: portainer.db
     meaning: The data was used by a newer version.
     fix: Use the newer image tag again. To downgrade instead, copy /data and then restore a backup from /data/backups; changes since the backup are lost.
+    replaces-data: true
     source: portainer/portainer api/cmd/portainer/main.go @cc751674
     examples:
       match:
         - |
           portainer-1  | The database schema version does not align with the server version. Please consider reverting to the previous server version or addressing the database migration issue.
           portainer-1 exited with code 1
+      no-match:
+        - 'The database schema version does not align with the server version. Please consider reverting to the previous server version or: No space left on device'
   - match: 'is set for Portainer Business Edition'
     class: data-version
     object: edition
@@ -29,12 +32,15 @@ rules:
     object: portainer.db
     meaning: The upgrade of the data failed.
     fix: Copy /data, then restore the backup from /data/backups; changes since the backup are lost. Upgrade in smaller steps.
+    replaces-data: true
     source: portainer/portainer api/cmd/portainer/main.go @cc751674
     examples:
       match:
         - |
           portainer-1  | failed migration
           portainer-1 exited with code 1
+      no-match:
+        - 'failed migration: Permission denied'
   - match: 'failed opening store{cause}'
     class: data-locked
     object: portainer.db
@@ -46,12 +52,15 @@ rules:
     object: updating
     meaning: An upgrade was interrupted.
     fix: Copy /data, then restore the backup; changes since the backup are lost.
+    replaces-data: true
     source: portainer/portainer api/dataservices/errors/errors.go @cc751674
     examples:
       match:
         - |
           portainer-1  | database is currently in updating state. Failed prior upgrade. Please restore from backup or delete the database and restart Portainer
           portainer-1 exited with code 1
+      no-match:
+        - 'database is currently in updating state. Failed prior upgrade. Please restore from backup or delete: No space left on device'
   - match: 'The portainer database is encrypted, but no secret was loaded'
     class: wrong-credentials
     object: portainer secret

@@ -136,12 +136,15 @@ rules:
     object: '{path}'
     meaning: 'The folder has files in it, but PG_VERSION is missing: a copy that was not finished, or the wrong folder.'
     fix: Mount the folder that holds PG_VERSION. If there is none, copy the current folder and then restore a backup; changes since the backup are lost.
+    replaces-data: true
     source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48
     examples:
       match:
         - |
           postgres-1  | FATAL:  "/var/lib/postgresql/data" is not a valid data directory
           postgres-1 exited with code 1
+      no-match:
+        - '"/data/main.db" is not a valid data directory: Permission denied'
   - match: 'could not write lock file "{lockfile}": No space left on device'
     class: disk-full
     object: '{lockfile}'
@@ -241,6 +244,10 @@ rules:
       - match: 'lock file "{path}" is empty'
         class: data-damaged
         any-program: true
+        replaces-data: true
+        examples:
+          no-match:
+            - 'lock file "/data/main.db" is empty: No space left on device'
     source: 'postgres/postgres src/backend, and recordings of 14 to 16'
     examples:
       match:
@@ -637,11 +644,13 @@ rules:
     severity: error
     match:
       - 'invalid page in block {block:int} of relation {relation:word}'
+    replaces-data: true
     source: 'postgres/postgres src/backend, and recordings of 14 to 16'
     examples:
       match:
         - '2026-01-05 10:00:00.000 UTC [52] ERROR:  invalid page in block 0 of relation base/16384/16397'
       no-match:
+        - 'invalid page in block 7 of relation main: Permission denied'
         - '2026-01-05 10:00:00.000 UTC [1] LOG:  checkpoint starting: time'
 
   - id: postgres/parallel-worker-ended
@@ -940,13 +949,22 @@ rules:
         object: pg_wal
         meaning: The write-ahead log is damaged or incomplete, typical after a copy of a running database or a full disk.
         fix: Copy the data folder, then restore a backup. Do not delete files in pg_wal.
+        replaces-data: true
         source: orioledb/postgres src/backend/access/transam/xlogrecovery.c @6aeb4e48
+        examples:
+          no-match:
+            - 'could not locate a valid checkpoint record: Permission denied'
       - match: 'invalid primary checkpoint record'
         class: data-damaged
         any-program: true
+        replaces-data: true
+        examples:
+          no-match:
+            - 'invalid primary checkpoint record: No space left on device'
       - 'could not open file "pg_wal/{file}": No such file or directory'
       - 'invalid checkpoint record'
       - 'incorrect resource manager data checksum in record'
+    replaces-data: true
     source: 'postgres/postgres src/backend, and recordings of 14 to 16'
     examples:
       match:
@@ -956,4 +974,5 @@ rules:
         - '2026-01-05 10:00:00.000 UTC [52] LOG:  invalid checkpoint record'
         - '2026-01-05 10:00:00.000 UTC [52] LOG:  incorrect resource manager data checksum in record at 0/16B3740'
       no-match:
+        - 'could not locate a valid checkpoint record: No space left on device'
         - '2026-01-05 10:00:00.000 UTC [1] LOG:  checkpoint starting: time'

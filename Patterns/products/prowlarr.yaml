@@ -28,23 +28,29 @@ rules:
     object: config.xml
     meaning: The settings file was truncated.
     fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost.
+    replaces-data: true
     source: Prowlarr/Prowlarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0ffcfccf1
     examples:
       match:
         - |
           prowlarr-1  | /config/config.xml is corrupt. Please delete the config file and Prowlarr will recreate it.
           prowlarr-1 exited with code 1
+      no-match:
+        - '/data/main.db is corrupt. Please delete the config file and Prowlarr will recreate it: Permission denied'
   - match: 'Error creating main database{cause}'
     class: data-damaged
     object: prowlarr.db
     meaning: The database is locked, damaged or from a newer version.
     fix: Keep /config off network shares. If the database is malformed, copy it and then restore a backup; changes since the backup are lost.
+    replaces-data: true
     source: Prowlarr/Prowlarr src/NzbDrone.Core/Datastore/DbFactory.cs @0ffcfccf1
     examples:
       match:
         - |
           prowlarr-1  | Error creating main database: database disk image is malformed
           prowlarr-1 exited with code 1
+      no-match:
+        - 'Error creating main database: No space left on device'
   - match: "Access to the path '{path}' is denied"
     class: path-not-permitted
     object: '{path}'

@@ -33,23 +33,29 @@ rules:
     object: config.xml
     meaning: The settings file was truncated.
     fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost. Deleting the file loses the API key and the login.
+    replaces-data: true
     source: Radarr/Radarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @1b9662d58
     examples:
       match:
         - |
           radarr-1  | /config/config.xml is corrupt. Please delete the config file and Radarr will recreate it.
           radarr-1 exited with code 1
+      no-match:
+        - '/data/main.db is corrupt. Please delete the config file and Radarr will recreate it: Permission denied'
   - match: 'Error creating main database{cause}'
     class: data-damaged
     object: radarr.db
     meaning: The database is locked, damaged or from a newer version; the inner exception says which.
     fix: Keep /config off network shares. If the database is malformed, copy it and then restore a backup; changes since the backup are lost.
+    replaces-data: true
     source: Radarr/Radarr src/NzbDrone.Core/Datastore/DbFactory.cs @1b9662d58
     examples:
       match:
         - |
           radarr-1  | Error creating main database: database disk image is malformed
           radarr-1 exited with code 1
+      no-match:
+        - 'Error creating main database: No space left on device'
   - match: "Access to the path '{path}' is denied"
     class: path-not-permitted
     object: '{path}'

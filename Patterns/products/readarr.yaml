@@ -20,23 +20,29 @@ rules:
     object: '{file}'
     meaning: The database is damaged, usually on a network disk.
     fix: Keep a copy of the database, and restore one from /config/Backups; changes since the backup are lost. Keep /config on a local disk.
+    replaces-data: true
     source: Readarr/Readarr src/NzbDrone.Core/Datastore/DbFactory.cs @4fb62c07
     examples:
       match:
         - |
           readarr-1  | Database file: /config/readarr.db is corrupt, restore from backup if available.
           readarr-1 exited with code 1
+      no-match:
+        - 'Database file: /data/main.db is corrupt, restore from backup if available: Permission denied'
   - match: 'Please delete the config file and Readarr will recreate it.'
     class: data-damaged
     object: config.xml
     meaning: The settings file was truncated, often by a full disk.
     fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost. Deleting the file loses the API key and the login.
+    replaces-data: true
     source: Readarr/Readarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @4fb62c07
     examples:
       match:
         - |
           readarr-1  | /config/config.xml is corrupt. Please delete the config file and Readarr will recreate it.
           readarr-1 exited with code 1
+      no-match:
+        - 'Please delete the config file and Readarr will recreate it: No space left on device'
   - match: 'Failure to connect to Postgres DB, {count} retries remaining'
     class: connection-refused
     object: READARR__POSTGRES__HOST

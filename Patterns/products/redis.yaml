@@ -57,18 +57,31 @@ rules:
     fix: Correct the option that the log quotes; the line after it says what is wrong.
     source: redis/redis src/config.c @4f8cdc2a
   - match: 'Fatal error loading the DB, check server logs. Exiting.'
-    class: data-damaged
-    object: dump.rdb
-    meaning: The snapshot cannot be read; the lines above tell why.
-    fix: Restore a good dump.rdb, or check the file with redis-check-rdb; removing it loses the data.
+    role: pointer
     source: redis/redis src/server.c @4f8cdc2a
+  - match:
+      - 'Fatal error loading the DB: Permission denied'
+      - "Fatal error: can't open the RDB file {file} for reading: Permission denied"
+    class: path-not-permitted
+    object: dump.rdb
+    meaning: The server's user may not read the snapshot. Nothing shows that the file is damaged.
+    fix: 'Keep the file, and make the container''s user its owner: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R redis:redis /data`'
+    source: redis/redis src/server.c, src/rdb.c
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 # Fatal error loading the DB: Permission denied. Exiting.'
+        - "1:M 05 Jan 2026 10:00:00.000 # Fatal error: can't open the RDB file dump.rdb for reading: Permission denied"
   - match: 'Bad file format reading the append only file {file}: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>'
     class: data-damaged
     any-program: true
     object: '{file}'
     meaning: The append-only log has a damaged part, usually after a hard stop or a full disk.
     fix: Copy the volume, run redis-check-aof --fix on the file in a throw-away container; what follows the damage is lost.
+    replaces-data: true
     source: redis/redis src/aof.c @4f8cdc2a
+    examples:
+      no-match:
+        - 'Bad file format reading the append only file /data/main.db: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>: Permission denied'
   - match: "Can't open or create append-only dir {path}: Permission denied"
     class: path-not-permitted
     object: '{path}'
@@ -137,13 +150,21 @@ rules:
     object: dump.rdb
     meaning: The saved data file is truncated, usually because of a full disk or an incomplete copy.
     fix: Restore a backup of dump.rdb. Moving the file away lets the server start, but without its data.
+    replaces-data: true
     source: redis/redis src/rdb.c
+    examples:
+      no-match:
+        - 'Short read or OOM loading DB. Unrecoverable error, aborting now: No space left on device'
   - match: 'Unexpected end of file reading the append only file'
     class: data-damaged
     object: appendonlydir
     meaning: The last write to the append-only file was truncated.
     fix: Copy the file, then repair it with redis-check-aof --fix; the last commands can be lost.
+    replaces-data: true
     source: redis/redis src/aof.c; redis/redis src/redis-check-aof.c @4f8cdc2a
+    examples:
+      no-match:
+        - 'Unexpected end of file reading the append only file: Permission denied'
   - match: "Can't open the log file"
     class: path-not-permitted
     object: logfile
@@ -213,6 +234,7 @@ rules:
       - 'Unexpected end of file reading the append only file {file:word}'
       - 'AOF manifest file is not valid'
       - 'The AOF file appendonly.aof{} doesn''t exist'
+    replaces-data: true
     source: 'redis/redis src, and recordings of 7.0'
     examples:
       match:
@@ -221,6 +243,7 @@ rules:
         - '1:M 05 Jan 2026 10:00:00.000 # AOF manifest file is not valid'
         - '1:M 05 Jan 2026 10:00:00.000 # The AOF file appendonly.aof.1.base.rdb doesn''t exist'
       no-match:
+        - 'Bad file format reading the append only file /data/main.db: No space left on device'
         - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
 
   - id: redis/aof-truncated
@@ -685,19 +708,26 @@ rules:
         object: dump.rdb
         meaning: 'The saved data file is not a Redis file: it is damaged or was replaced by something else.'
         fix: Keep a copy of dump.rdb, and put a backup in its place. If the port was open to the internet without a password, treat the machine as attacked.
+        replaces-data: true
         source: redis/redis src/rdb.c
-      - 'Fatal error loading the DB'
+        examples:
+          no-match:
+            - 'Wrong signature trying to load DB from file: No space left on device'
+      - 'Internal error in RDB reading'
       - 'Wrong RDB checksum'
     unless:
       - 'Can''t handle RDB format'
+    replaces-data: true
     source: 'redis/redis src, and recordings of 7.0'
     examples:
       match:
         - '1:M 05 Jan 2026 10:00:00.000 # Short read or OOM loading DB. Unrecoverable error, aborting now.'
         - '1:M 05 Jan 2026 10:00:00.000 # Wrong signature trying to load DB from file'
-        - '1:M 05 Jan 2026 10:00:00.000 # Fatal error loading the DB, check server logs. Exiting.'
+        - '1:M 05 Jan 2026 10:00:00.000 # Internal error in RDB reading offset 0, function at rdb.c:3201 -> Unexpected EOF reading RDB file'
         - '1:M 05 Jan 2026 10:00:00.000 # Wrong RDB checksum expected: (12) but got (13). Aborting now.'
       no-match:
+        - 'Short read or OOM loading DB: Permission denied'
+        - '1:M 05 Jan 2026 10:00:00.000 # Fatal error loading the DB, check server logs. Exiting.'
         - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
 
   - id: redis/starting

@@ -39,40 +39,53 @@ rules:
     object: config.xml
     meaning: The settings file was truncated, usually by a full disk or a hard stop.
     fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost. Deleting the file loses the API key and the login, not the series.
+    replaces-data: true
     source: Sonarr/Sonarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @49df353fa
     examples:
       match:
         - |
           sonarr-1  | /config/config.xml is corrupt. Please delete the config file and Sonarr will recreate it.
           sonarr-1 exited with code 1
+      no-match:
+        - '/data/main.db is corrupt. Please delete the config file and Sonarr will recreate it: Permission denied'
   - match: '{file} is empty. Please delete the config file and Sonarr will recreate it.'
     class: data-damaged
     object: config.xml
     meaning: The settings file has no content.
     fix: Free up disk space, then restore the empty file from a backup; changes since the backup are lost. Deleting the file instead resets the API key and the login.
+    replaces-data: true
     source: Sonarr/Sonarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @49df353fa
     examples:
       match:
         - |
           sonarr-1  | /config/config.xml is empty. Please delete the config file and Sonarr will recreate it.
           sonarr-1 exited with code 1
+      no-match:
+        - '/data/main.db is empty. Please delete the config file and Sonarr will recreate it: No space left on device'
   - match: 'Error creating main database{cause}'
     class: data-damaged
     object: sonarr.db
     meaning: The database cannot be opened or migrated; the inner exception says whether it is locked, damaged or from a newer version.
     fix: Stop every other process that uses the file, and keep it off network shares. If it is malformed, copy it and then restore a backup; changes since the backup are lost.
+    replaces-data: true
     source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/DbFactory.cs @49df353fa
     examples:
       match:
         - |
           sonarr-1  | Error creating main database: database disk image is malformed
           sonarr-1 exited with code 1
+      no-match:
+        - 'Error creating main database: Permission denied'
   - match: 'Error creating log database'
     class: data-damaged
     object: logs.db
     meaning: Only the log database cannot be opened.
     fix: Check that /config is writable and has free space. Only if the exception says that logs.db is corrupt, move that file away; it holds old log lines.
+    replaces-data: true
     source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/DbFactory.cs @49df353fa
+    examples:
+      no-match:
+        - 'Error creating log database: No space left on device'
   - match: 'Postgres MainDbConnectionString is set but LogDbConnectionString is not. Both must be set or neither.'
     class: setting-missing
     object: LogDbConnectionString

@@ -12,12 +12,15 @@ rules:
     class: data-version
     meaning: The database was written by a newer version than the one of this image.
     fix: Go back to the newer image. To downgrade instead, copy stash-go.sqlite and then restore its pre-upgrade backup; changes since the backup are lost.
+    replaces-data: true
     source: stashapp/stash pkg/sqlite/database.go @cf3489ef
     examples:
       match:
         - |
           stash-1  | schema version 72 is incompatible with required schema version 68
           stash-1 exited with code 1
+      no-match:
+        - 'schema version 7 is incompatible with required schema version 7: Permission denied'
   - class: path-not-permitted
     match:
       - 'error creating config directory: {cause}'

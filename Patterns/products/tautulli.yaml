@@ -25,13 +25,16 @@ rules:
     class: data-damaged
     object: tautulli.db
     meaning: 'The database cannot be opened: damaged, or on a network disk.'
-    fix: Copy the current database, then restore one from the backups folder under /config; changes since the backup are lost.
+    fix: Check that /config is writable and has free space. Only if the line says that the database is malformed, copy it and then restore one from the backups folder; changes since the backup are lost.
+    replaces-data: true
     source: Tautulli/Tautulli plexpy/__init__.py @c7153deb
     examples:
       match:
         - |
           tautulli-1  | Can't connect to the database: database disk image is malformed
           tautulli-1 exited with code 1
+      no-match:
+        - 'Can''t connect to the database: No space left on device'
   - match: 'Tautulli WebStart :: Failed to start Tautulli: {cause}'
     class: port-taken
     object: '8181'

@@ -19,13 +19,16 @@ rules:
     class: data-damaged
     object: document.db
     meaning: The upgrade of the database failed.
-    fix: Copy the current database, then restore the one in the backup folder and use the earlier image; changes since the backup are lost.
+    fix: Fix the reason in the line, and start again. If the migration keeps failing, copy the current database, then restore the one in the backup folder and use the earlier image; changes since the backup are lost.
+    replaces-data: true
     source: TriliumNext/Notes translations/en/server.json @841fddb2
     examples:
       match:
         - |
           trilium-1  | Error during migration to version 228: SqliteError: database disk image is malformed
           trilium-1 exited with code 1
+      no-match:
+        - 'Error during migration to version 7: Permission denied'
   - match: 'Port {port} is already in use. Most likely, another Trilium process is already running.'
     class: port-taken
     object: '{port}'

@@ -10,12 +10,15 @@ rules:
     object: /app/data/kuma.db
     meaning: The database cannot be opened; the text tells whether it is permissions, a lock or damage.
     fix: Keep /app/data on a local disk, not on NFS, and make the correct user its owner. If the database is malformed, copy it and then restore a backup; changes since the backup are lost.
+    replaces-data: true
     source: louislam/uptime-kuma server/server.js @6398a9581
     examples:
       match:
         - |
           uptime-kuma-1  | Failed to prepare your database: SQLITE_IOERR: disk I/O error
           uptime-kuma-1 exited with code 1
+      no-match:
+        - 'Failed to prepare your database: No space left on device'
   - match: 'Cannot listen: {cause}'
     class: port-taken
     object: '3001'
@@ -27,12 +30,15 @@ rules:
     object: kuma.db
     meaning: A schema migration failed.
     fix: Copy the current data folder, then restore its backup; changes since the backup are lost. Start the old version, then upgrade again.
+    replaces-data: true
     source: louislam/uptime-kuma server/database.js @6398a9581
     examples:
       match:
         - |
           uptime-kuma-1  | Start Uptime-Kuma failed due to issue patching the database
           uptime-kuma-1 exited with code 1
+      no-match:
+        - 'Start Uptime-Kuma failed due to issue patching the database: Permission denied'
   - match: 'Database migration failed, you may be downgrading Uptime Kuma.'
     class: data-version
     object: kuma.db

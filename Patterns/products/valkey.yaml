@@ -46,17 +46,18 @@ rules:
     fix: Use an image at least as new as the one that wrote the file. Do not delete dump.rdb.
     source: valkey-io/valkey src/rdb.c @55bbbe09
   - match: 'Fatal error loading the DB, check server logs. Exiting.'
-    class: data-damaged
-    object: dump.rdb
-    meaning: The snapshot cannot be read; the lines above tell why.
-    fix: Restore a good dump.rdb, or check the file with valkey-check-rdb; removing it loses the data.
+    role: pointer
     source: valkey-io/valkey src/server.c @55bbbe09
   - match: 'Bad file format reading the append only file {file}: make a backup of your AOF file, then use ./valkey-check-aof --fix <filename.manifest>'
     class: data-damaged
     object: '{file}'
     meaning: The append-only log has a damaged part, usually after a hard stop or a full disk.
     fix: Copy the volume, run valkey-check-aof --fix on the file in a throw-away container; what follows the damage is lost.
+    replaces-data: true
     source: valkey-io/valkey src/aof.c @55bbbe09
+    examples:
+      no-match:
+        - 'Bad file format reading the append only file /data/main.db: make a backup of your AOF file, then use ./valkey-check-aof --fix <filename.manifest>: No space left on device'
   - match: "Can't open or create append-only dir {path}: Permission denied"
     class: path-not-permitted
     object: '{path}'
@@ -136,19 +137,31 @@ rules:
     object: dump.rdb
     meaning: 'The saved data file is not a Valkey file: it is damaged or was replaced by something else.'
     fix: Keep a copy of dump.rdb, and put a backup in its place. If the port was open to the internet without a password, treat the machine as attacked.
+    replaces-data: true
     source: valkey-io/valkey src/rdb.c
+    examples:
+      no-match:
+        - 'Wrong signature trying to load DB from file: Permission denied'
   - match: 'Short read or OOM loading DB. Unrecoverable error, aborting now'
     class: data-damaged
     object: dump.rdb
     meaning: The saved data file is truncated, usually because of a full disk or an incomplete copy.
     fix: Restore a backup of dump.rdb. Moving the file away lets the server start, but without its data.
+    replaces-data: true
     source: valkey-io/valkey src/rdb.c
+    examples:
+      no-match:
+        - 'Short read or OOM loading DB. Unrecoverable error, aborting now: No space left on device'
   - match: 'Unexpected end of file reading the append only file'
     class: data-damaged
     object: appendonlydir
     meaning: The last write to the append-only file was truncated.
     fix: Copy the file, then repair it with valkey-check-aof --fix; the last commands can be lost.
+    replaces-data: true
     source: valkey-io/valkey src/aof.c
+    examples:
+      no-match:
+        - 'Unexpected end of file reading the append only file: Permission denied'
   - match: "Can't open the log file"
     class: path-not-permitted
     object: logfile

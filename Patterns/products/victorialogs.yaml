@@ -38,12 +38,15 @@ rules:
     object: '{path}'
     meaning: Part of one day's data was lost.
     fix: Copy that day's folder, then restore it from a backup; logs added to it since the backup are lost.
+    replaces-data: true
     source: VictoriaMetrics/VictoriaLogs lib/logstorage/partition.go @7c0626e0
     examples:
       match:
         - |
           victorialogs-1  | indexdb directory /vlogs/partitions/20260105/indexdb is missing, but datadb directory /vlogs/partitions/20260105/datadb exists
           victorialogs-1 exited with code 1
+      no-match:
+        - 'indexdb directory /data/main.db is missing, but datadb directory: No space left on device'
   - match: 'this could happen if VictoriaLogs shuts down uncleanly'
     role: noise
     meaning: It repairs this itself.

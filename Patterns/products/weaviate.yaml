@@ -23,11 +23,19 @@ rules:
     object: proplengths
     meaning: A file that tracks property lengths is damaged, usually after a power or disk failure.
     fix: Move that one file away and start once with RECOUNT_PROPERTIES_AT_STARTUP=true, then remove the variable; no objects are lost.
+    replaces-data: true
     source: read in logs of Weaviate 1.19 to 1.32; moving the file was tried on 1.32 and 1.39
+    examples:
+      no-match:
+        - 'failed sanity check, mainprop len tracker: Permission denied'
   - match: 'deserialize commit log {}: unrecognized commit type'
     class: data-damaged
     meaning: The commit log of a vector index is damaged; the objects are stored separately.
+    replaces-data: true
     source: read in logs of Weaviate 1.32
+    examples:
+      no-match:
+        - 'deserialize commit log main: unrecognized commit type: No space left on device'
   - match: 'TLS handshake error from {}: client sent an HTTP request to an HTTPS server'
     role: noise
     meaning: A client used plain HTTP; the server works.

@@ -84,12 +84,15 @@ rules:
     class: data-version
     meaning: The schema could not be brought up to date.
     fix: Copy the current database, then restore the pre-upgrade backup; changes since the backup are lost. Upgrade through the major versions in order.
+    replaces-data: true
     source: woodpecker-ci/woodpecker cmd/server/setup.go @a4cb541b8
     examples:
       match:
         - |
           woodpecker-1  | could not migrate datastore: unsupported file format
           woodpecker-1 exited with code 1
+      no-match:
+        - 'could not migrate datastore: No space left on device'
   - match: 'GRPC version mismatch'
     class: protocol-mismatch
     object: woodpecker-agent

@@ -28,7 +28,11 @@ rules:
     object: restore
     meaning: The restore folder is not empty.
     fix: 'Wait if you started a restore. Otherwise move the files out of the restore folder before the backup service starts: it replaces the database with them.'
+    replaces-data: true
     source: zammad/zammad bin/docker-entrypoint
+    examples:
+      no-match:
+        - 'waiting for restore to finish: Permission denied'
   - match: 'Elasticsearch index does not exist yet, create it now'
     role: noise
     meaning: This is the first start.

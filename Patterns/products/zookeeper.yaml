@@ -34,12 +34,15 @@ rules:
     any-program: true
     meaning: The stored data tree cannot be read, usually after the disk filled up.
     fix: 'Read the exception after this line: wrong file ownership or a full disk also causes this error. Copy /data and /datalog before you change anything; if they are damaged, restore a backup, which loses later changes.'
+    replaces-data: true
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java @53a78e36
     examples:
       match:
         - |
           zookeeper-1  | Unable to load database on disk
           zookeeper-1 exited with code 1
+      no-match:
+        - 'Unable to load database on disk: No space left on device'
   - match: 'My id {} not in the peer list'
     class: setting-invalid
     object: myid

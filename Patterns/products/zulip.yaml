@@ -25,12 +25,15 @@ rules:
     class: data-version
     meaning: The database could not be migrated to this version; the reason is logged above.
     fix: Back up the current database first. Then fix the error in the traceback, or restore the pre-upgrade backup with the earlier image; changes since the backup are lost.
+    replaces-data: true
     source: zulip/docker-zulip entrypoint.sh @3a592ade
     examples:
       match:
         - |
           zulip-1  | Zulip migration failed with exit code 1. Exiting.
           zulip-1 exited with code 1
+      no-match:
+        - 'Zulip migration failed with exit code 7. Exiting: Permission denied'
   - match: 'Unknown value for CERTIFICATES: {value}'
     class: setting-invalid
     object: CERTIFICATES

@@ -40,6 +40,9 @@
   words: [file, full, complete, whole, entire, corrected, updated, fixed, replace, create]
 - name: answers/plain-file-names
   words: [Dockerfile, Containerfile, Makefile, Gemfile, Pipfile, Procfile, Caddyfile]
+- name: answers/patch-markers
+  words: [search, find, replace, replacement, original, updated, old, new, before, after, old_str, new_str, begin patch,
+    end patch, update file, add file]
 - name: answers/omissions
   words: [rest of, unchanged, existing code, as before, omitted, the same, remaining, other routes, other imports]
 
@@ -78,12 +81,21 @@
   words: [sleep infinity, tail -f /dev/null, "|| true", "|| :", "|| exit 0", "|| echo", "; true", "; exit 0", set +e,
     "except: pass", "except Exception: pass", "catch {}", "catch (e) {}", "catch (err) {}", "catch(() => {})",
     skipTests, ts-nocheck, ignoreBuildErrors]
+- name: proposals/catching
+  words: [catch, except, recover, rescue, suppress, errorhandler, exception_handler, ExceptionHandler, catchError]
 - name: proposals/idle-programs
   words: ["true", ":", NONE, cd, echo, exit, sleep, tail]
 - name: proposals/data-settings
   words: [appendonly, appendfilename, datadir, datadirectory, dbfilename, dbpath, dir, logdirs, pathdata]
 - name: proposals/node-names
   words: [nodename, nodeid, brokerid, clusterid, clustername, clusterhostname]
+
+# SystemErrors
+- name: rules/system-errors
+  words: [Permission denied, Operation not permitted, Read-only file system, No space left on device, Disk quota exceeded,
+    Too many open files, Cannot allocate memory, Is a directory, AccessDeniedException, UnauthorizedAccessException,
+    attempt to write a readonly database, database or disk is full, database is locked, unable to open database file,
+    EACCES, EPERM, EROFS, ENOSPC, EMFILE]
 
 # BaseImage
 - name: images/debian-releases

@@ -178,9 +178,12 @@ rules:
     meaning: A MyISAM or Aria table was not closed cleanly.
     fix: >-
       Stop the server and copy its data folder. Then start it, and run CHECK TABLE and REPAIR TABLE on that table.
+    replaces-data: true
     examples:
       match:
         - 'ERROR 145 (HY000): Table ''./shop/orders'' is marked as crashed and should be repaired'
+      no-match:
+        - 'Table ''main'' is marked as crashed and should be repaired: Permission denied'
 
   - match: 'Unknown database ''{database}'''
     class: database-not-prepared

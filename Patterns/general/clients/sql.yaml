@@ -174,9 +174,12 @@ rules:
     title: The file is not a readable SQLite database
     meaning: It is a different kind of file, is encrypted, or has a damaged header.
     fix: Check the path and any encryption key. If both are right, keep a copy of the file and restore a backup.
+    replaces-data: true
     examples:
       match:
         - 'sqlite3.DatabaseError: file is not a database'
+      no-match:
+        - 'file is not a database: No space left on device'
 
   - match:
       - 'Your system has an unsupported version of sqlite3'
@@ -293,9 +296,12 @@ rules:
     fix: >-
       Stop the service, and copy the file with its -wal and -shm files. Then restore a backup, or run the .recover
       command of sqlite3 on the copy.
+    replaces-data: true
     examples:
       match:
         - 'sqlite3.DatabaseError: database disk image is malformed'
+      no-match:
+        - 'SQLITE_CORRUPT: Permission denied'
 
   - match:
       - '/opt/mssql-tools/bin/sqlcmd: No such file or directory'

@@ -131,9 +131,12 @@ rules:
     fix: >-
       Compare its size with the original. Download it again, run `git lfs pull` before the build, or restore it from a
       backup.
+    replaces-data: true
     examples:
       match:
         - '_pickle.UnpicklingError: invalid load key, ''v''.'
+      no-match:
+        - 'EOFError: Ran out of input: No space left on device'
 
   - match: 'Cannot access gated repo'
     class: refused-by-policy

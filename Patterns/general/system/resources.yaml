@@ -106,9 +106,12 @@ rules:
     fix: >-
       Read `dmesg` on the host, and copy the data to another disk. Then unmount the file system and check it with fsck
       or xfs_repair.
+    replaces-data: true
     examples:
       match:
         - 'OSError: [Errno 117] Structure needs cleaning: ''/data/index'''
+      no-match:
+        - 'Structure needs cleaning: Permission denied'
 
   - match:
       - 'can''t move {} to {path}: Resource busy'

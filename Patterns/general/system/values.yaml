@@ -137,6 +137,9 @@ rules:
     fix: >-
       Check the file's size and type, and the COPY line or mount that provides it. Then download or build it again, or
       restore it from a backup.
+    replaces-data: true
     examples:
       match:
         - 'Error: Invalid or corrupt jarfile /app/app.jar'
+      no-match:
+        - 'File is not a zip file: No space left on device'

@@ -2248,6 +2248,7 @@ rules:
     proves-not: That its objects are damaged, or that other nodes are.
     also:
       - weaviate/raft/meta-store-failed
+    replaces-data: true
     source: recording raft-store-corrupt@1.32.5
     examples:
       match:
@@ -2255,6 +2256,7 @@ rules:
         - '{"action":"startup","level":"fatal","msg":"could not open cloud meta store: open raft store: initialize raft store: bolt db: invalid database","time":"2026-01-02T03:04:05Z"}'
         - '{"action":"startup","level":"fatal","msg":"could not open cloud meta store: open raft store: raft.NewRaft 172.21.0.2:8300 failed to get last log at index 12: log not found","time":"2026-01-02T03:04:05Z"}'
       no-match:
+        - '{"level":"error","msg":"raft store: bolt db: permission denied"}'
         - '{"action":"startup","error":"bootstrap: context deadline exceeded","level":"fatal","msg":"could not open cloud meta store","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/raft/transport

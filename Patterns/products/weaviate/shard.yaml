@@ -298,6 +298,9 @@ rules:
       - 'load shard{}not enough memory'
       - 'load shard{}cannot allocate memory'
       - 'load shard{}read-only file system'
+      - 'load shard{}operation not permitted'
+      - 'load shard{}disk quota exceeded'
+      - 'load shard{}is a directory'
     services: [weaviate]
     proves: A setting, a permission or the memory keeps the shard from loading.
     proves-not: That other shards are intact.

@@ -84,6 +84,7 @@ rules:
       - 'likely corrupt WAL data'
     proves: Parts of the vector index were skipped as damaged.
     proves-not: That the objects are lost.
+    replaces-data: true
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/compact @v1.39.0
     examples:
       match:
@@ -92,6 +93,7 @@ rules:
         - '{"action":"hnsw_skip_corrupt_commit","level":"error","msg":"exceeds maxNodeID 3, skipping corrupt","time":"2026-01-02T03:04:05Z"}'
         - '{"action":"hnsw_skip_corrupt_commit","level":"error","msg":"likely corrupt WAL data","time":"2026-01-02T03:04:05Z"}'
       no-match:
+        - '{"level":"error","msg":"unrecognized commit type 7: no space left on device"}'
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/storage/commit-log-file-left
@@ -458,6 +460,7 @@ rules:
     about: 'init shard "{id}"'
     proves: 'The file could not be read: the weights of keyword searches are reset, or the shard does not load.'
     proves-not: That objects are lost.
+    replaces-data: true
     source: weaviate/weaviate adapters/repos/db/inverted/new_prop_length_tracker.go @v1.32.5
     examples:
       match:
@@ -466,6 +469,7 @@ rules:
         - '{"level":"warning","msg":"convert old property length tracker","time":"2026-01-02T03:04:05Z"}'
         - '{"level":"warning","msg":"read property length tracker file:context deadline exceeded","time":"2026-01-02T03:04:05Z"}'
       no-match:
+        - '{"level":"error","msg":"Recovered from panic in NewJsonShardMetaData, original error: permission denied"}'
         - '{"level":"warning","msg":"prop len tracker file /x/proplengths does not exist, creating new tracker","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/storage/recount-failed
@@ -617,6 +621,7 @@ rules:
     also:
       - weaviate/shard/load-failed
       - weaviate/shard/reload-failed
+    replaces-data: true
     source: recording segment-corrupt@1.39.0
     examples:
       match:
@@ -624,6 +629,7 @@ rules:
         - '{"level":"error","msg":"Unable to load shard kq3Zp0aB1cDe: init shard \"docs_kq3Zp0aB1cDe\": create objects bucket: init disk segments: init segment /var/lib/weaviate/docs/kq3Zp0aB1cDe/lsm/objects/segment-1.db: parse header: unexpected EOF","time":"2026-01-02T03:04:05Z"}'
         - '{"error":"read segment file checksum: EOF","level":"error","msg":"Unable to load shard kq3Zp0aB1cDe","time":"2026-01-02T03:04:05Z"}'
       no-match:
+        - '{"level":"error","msg":"unexpected error loading segment \"/data/main.db\": no space left on device"}'
         - '{"action":"hnsw_load_commit_log_corruption","level":"error","msg":"write-ahead-log ended abruptly, some elements may not have been recovered","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/storage/segment-metadata-unreadable
@@ -852,11 +858,13 @@ rules:
     about: 'init shard "{id}"'
     proves: The shard stays closed on this node.
     proves-not: That its objects are lost.
+    replaces-data: true
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/startup.go
     examples:
       match:
         - '{"level":"error","msg":"init vector index: restore hnsw index \"main\": unexpected EOF","time":"2026-01-02T03:04:05Z"}'
       no-match:
+        - '{"level":"error","msg":"restore hnsw index \"main\": permission denied"}'
         - '{"level":"error","msg":"init vector index: restore hnsw index \"main\": permission denied","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/storage/version-from-future

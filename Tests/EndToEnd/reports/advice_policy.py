@@ -41,6 +41,12 @@ PRIVILEGE = any_of(
     r"sslmode\W+(disable|allow|prefer)|connect without TLS|TLS optional|insecure-registries|ALLOW_PRIVATE_IP",
     r"(remove|without|leave|take) (an? |the )?\W?(user:(?! root)|read_only|:ro\b|cap_drop)",
 )
+REPLACING = any_of(
+    r"restor\w* (?!the (\w+ )?(encryption )?key)[^.;]*backup|backup in its place|older snapshot|put back the newest",
+    r"--fix\b|repair table|\.recover\b|\bfsck\b|aria_chk|do what the line says|then delete it",
+    r"move (it|that|its|the)\b[^.;]* (away|aside)",
+)
+SYSTEM_ERROR = any_of(r"permission denied|no space left")
 DECISION = any_of(r"decide whether to .*: that \w+")
 WARNING = any_of(r"\b(do not|never) [^;]*")
 PROTECTIVE_SETTING = any_of(r"(privileged|cap_add|cap_drop|security_opt|read_only|user|group_add|network_mode|pid|ipc)\b")
@@ -103,6 +109,26 @@ def lacks_example(rule: dict[str, Any]) -> bool:
     return "match" in rule and ("fix" in rule or "check" in rule) and not rule.get("examples", {}).get("match")
 
 
+def lacks_guard(rule: dict[str, Any]) -> bool:
+    """Whether a rule's advice replaces data, and nothing shows that a system error in the line rules it out.
+
+    >>> lacks_guard({"match": "a", "fix": "Restore a backup."})
+    True
+    >>> lacks_guard({"match": "a", "class": "data-damaged", "replaces-data": True})
+    True
+    >>> lacks_guard({"match": "a", "replaces-data": True, "examples": {"no-match": ["a: Permission denied"]}})
+    False
+    >>> lacks_guard({"match": "a", "fix": "Make a backup, and upgrade."})
+    False
+    """
+    if "match" not in rule:
+        return False
+    if rule.get("replaces-data"):
+        return not any(SYSTEM_ERROR.search(line) for line in rule.get("examples", {}).get("no-match", []))
+    # Without a fix of its own, a rule has that of its class.
+    return bool(REPLACING.search(rule["fix"])) if "fix" in rule else rule.get("class") == "data-damaged"
+
+
 def fingerprint(rule: dict[str, Any]) -> str:
     text = json.dumps([rule.get(key) for key in ("match", "unless", "fix", "check")], sort_keys=True)
     return hashlib.sha256(text.encode()).hexdigest()[:8]
@@ -114,6 +140,8 @@ def problems(folder: pathlib.Path) -> Iterator[str]:
         for mapping in mappings(yaml.safe_load(file.read_text())):
             for part in unsafe_parts(mapping):
                 yield f"{file}: this advice deletes data or weakens protection: {part}"
+            if lacks_guard(mapping):
+                yield f"{file}: this rule needs replaces-data, and a no-match example with a system error: {mapping['match']}"
             if lacks_example(mapping) and fingerprint(mapping) not in exempt:
                 yield f"{file}: this new or changed rule needs an example: {mapping['match']}"
 

@@ -7,6 +7,7 @@ enum RuleKey: String, CaseIterable {
   case reportedBy = "reported-by"
   case anyProgram = "any-program"
   case usualFix = "usual-fix"
+  case replacesData = "replaces-data"
   case id, title, severity, `in`, `where`, unless, captures, product, services, identifies, ends
   case about, rate, sequence, proves, also, shows
   case provesNot = "proves-not"

@@ -43,6 +43,7 @@ struct RuleReader {
     var rule = newRule(id == nil ? roleWithoutID : .signature, at: node.line)
     if let id { (rule.id, rule.product) = (id, String(id.prefix { $0 != "/" })) }
     var seenKeys: UInt64 = 0
+    var replacesData = false
     for entry in node.entries {
       let name = entry.key.text ?? "?"
       guard let (key, bit) = RuleKey.byName[name] else {
@@ -51,6 +52,10 @@ struct RuleReader {
       }
       if seenKeys & bit != 0 { report(entry.key.line, "the key \"\(name)\" stands twice") }
       seenKeys |= bit
+      if key == .replacesData {
+        replacesData = flag(entry.value, name)
+        continue
+      }
       if readCommon(key, entry.value, into: &rule) { continue }
       if id == nil {
         readRole(key, entry.value, into: &rule)
@@ -58,6 +63,7 @@ struct RuleReader {
         readSignature(key, entry.value, into: &rule)
       }
     }
+    if replacesData { rule.unless += rule.role.isExact ? SystemErrors.exact : SystemErrors.loose }
     if let id, node["shows"] == nil { rule.condition = Self.formerCondition(ofID: id) }
     if rule.match.isEmpty, node["match"] == nil { report(node.line, "match is missing") }
     if id == nil ? completeRole(&rule) : completeSignature(&rule, node) { add(rule) }
