@@ -21,9 +21,9 @@ final class IgnoredFiles {
   private var remainingRepositories = 16
 
   private static let maxDepth = 32
-  private static let listing = [
-    "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory",
-  ]
+  private static let listing = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard"]
+  /// Before this version, a listing of folders omits the ignored files in untracked folders.
+  private static let completeListingVersion = [2, 32]
 
   init(in root: String, _ environment: [String: String]) {
     self.root = root
@@ -62,14 +62,27 @@ final class IgnoredFiles {
     let absolute = ImagePath.joined(root, folder)
     let checkout = GitCheckout(at: absolute, environment)
     remainingRepositories -= 1
-    let output =
-      remainingRepositories < 0 ? nil : checkout?.output(of: Self.listing, maxBytes: 4 << 20)
-    let paths = output?.split(separator: 0).map { path in String(decoding: path, as: UTF8.self) }
+    let paths = remainingRepositories < 0 ? nil : checkout.flatMap(Self.ignoredPaths)
     // A repository that ignores the whole project says nothing about its single files.
     guard let paths, !paths.contains("./") else {
       return .rules(rules(above: absolute, upTo: checkout?.root ?? absolute))
     }
     return .git(Set(paths.map { path in ImagePath.joined(folder, path) }))
+  }
+
+  /// Nil if git cannot answer.
+  private static func ignoredPaths(in checkout: GitCheckout) -> [String]? {
+    func paths(_ options: [String]) -> [String]? {
+      checkout.output(of: listing + options, maxBytes: 4 << 20)?.split(separator: 0).map { path in
+        String(decoding: path, as: UTF8.self)
+      }
+    }
+    guard let outermost = paths(["--directory"]) else { return nil }
+    let banner = String(
+      decoding: checkout.output(of: ["version"], maxBytes: 256) ?? [], as: UTF8.self)
+    let version = banner.split { character in !character.isNumber }.compactMap { part in Int(part) }
+    guard version.lexicographicallyPrecedes(completeListingVersion) else { return outermost }
+    return paths([]).map { files in outermost + files }
   }
 
   /// The user's global rules, and those of a repository above a folder.

@@ -117,6 +117,22 @@ struct SourcePolicyTests {
     #expect(["api/local.js", "api/new.js"].map(access) == [.file, .withheld(.ignored)])
   }
 
+  @Test func anIgnoredFileInAnUntrackedFolderIsWithheldWithOldGitToo() throws {
+    try project.save(".gitignore", "draft.js\n")
+    try project.commit()
+    for name in ["draft.js", "open.js"] { try project.save("new/" + name, "a()\n") }
+    // Version 2.30 does not look into untracked folders when it lists folders.
+    let old = """
+      #!/bin/sh
+      case "$*" in *version) echo 'git version 2.30.2' ;; *--directory) ;; *) PATH=${PATH#*:} exec git "$@" ;; esac
+      """
+    try project.save("../old/git", old)
+    try project.shell("chmod +x ../old/git")
+    let path = project.path + "/../old:" + (ProcessInfo.processInfo.environment["PATH"] ?? "")
+    let folder = SourceFolder(project.path, SourcePolicy(nil), environment: ["PATH": path])
+    #expect(["new/draft.js", "new/open.js"].map(folder.access) == [.withheld(.ignored), .file])
+  }
+
   @Test(arguments: [
     "git init -q api", "git init -q .. && echo shop > ../.gitignore", "git init -q ..",
   ])
