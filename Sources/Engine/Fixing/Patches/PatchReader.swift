@@ -36,7 +36,7 @@ struct PatchReader {
       rest.removeFirst()
       if line.hasPrefix("@@") {
         readHunk(header: HunkHeader(line), isFenced: isFenced)
-      } else if Self.isMarker(line, "<", "SEARCH") {
+      } else if Self.isMarker(line, "<-", "SEARCH") {
         readReplacement()
       } else if !readGitLine(line) {
         if let label = FileLabel(line), !isFenced || label.allowsNewFile {
@@ -116,13 +116,14 @@ struct PatchReader {
 
   // MARK: SEARCH/REPLACE blocks
 
-  private static func isMarker(_ line: String, _ sign: Character, _ word: String = "") -> Bool {
-    let signs = line.prefix { character in character == sign }
+  /// Whether a line is a row of one of some signs, and a word.
+  private static func isMarker(_ line: String, _ choices: String, _ word: String = "") -> Bool {
+    let signs = line.prefix { character in character == line.first && choices.contains(character) }
     return (5...9).contains(signs.count) && line.dropFirst(signs.count).trimmingBlanks == word
   }
 
   private mutating func readReplacement() {
-    let block = rest.prefix { line in !Self.isMarker(line, ">", "REPLACE") }
+    let block = rest.prefix { line in !Self.isMarker(line, ">+", "REPLACE") }
     rest.removeFirst(block.count)
     let sides = block.split(omittingEmptySubsequences: false) { line in Self.isMarker(line, "=") }
     guard rest.popFirst() != nil, sides.count == 2 else {

@@ -135,6 +135,11 @@ struct PatchedFiles {
       guard SanitizedText.lines(row.text) == row.text, !row.text.contains("\u{fffd}") else {
         throw PatchRefusal("the diff adds invisible or invalid characters to \(file.path)")
       }
+      if PatchMarker.matches(row.text), !before.contains(row.text.trimmingBlanks.utf8) {
+        throw PatchRefusal(
+          "the text would write the marker `\(row.text.trimmingBlanks.shortened(to: 40))` into "
+            + "\(file.path); give the change as a unified diff")
+      }
       let values = secrets.credentials(in: row.text).map { value in Array(value.utf8) }
       if values.contains(where: { value in
         secrets.holdsKnownSecret(value) && !before.contains(value)

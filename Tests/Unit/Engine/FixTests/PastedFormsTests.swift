@@ -35,6 +35,7 @@ struct PastedFormsTests {
     "--- \"a/gr\\303\\266\\303\\237e.py\"\n+++ \"b/gr\\303\\266\\303\\237e.py\"\n\(hunk)",
     "api/app.py\n```python\n\(block)```", "```\napi/app.py\n\(block)```",
     "In `api/app.py`:\n\n\(block)",
+    "api/app.py\n```\n------- SEARCH\nb\n=======\nB\n+++++++ REPLACE\n```",
     "**api/app.py**\n```python\n\(after)```", "Here is the fixed `api/app.py`:\n\n```\n\(after)```",
     "```python\n# api/app.py\n\(after)```", "```python title=\"api/app.py\"\n\(after)```",
   ]
@@ -57,6 +58,15 @@ struct PastedFormsTests {
   @Test(arguments: incomplete)
   func anIncompleteOrUnsafeFormIsRefused(answer: String) {
     #expect(throws: PatchRefusal.self) { try files(after: answer) }
+  }
+
+  @Test(arguments: [
+    ("--- SEARCH", true), ("==== FIND ====", true), ("<REPLACE>", true), ("<<<<<<< ORIGINAL", true),
+    ("*** Update File: a", true), ("<old_str>", true), ("-- search", false), ("<search>", false),
+    ("/// Replace", false), ("-------", false), ("    >>> find(1)", false),
+  ])
+  func aMarkerOfAnUnknownFormatNeverBecomesTheText(line: String, isRefused: Bool) {
+    #expect(((try? files(after: "new.py\n```\n\(line)\nb\n```")) == nil) == isRefused)
   }
 
   @Test func aWholeFileKeepsItsHiddenValues() throws {
