@@ -115,14 +115,26 @@ struct RecentActivity {
   /// Every site is asked for logins and for pages that it lacks, so 401 and 404 are only counted.
   private func refusal(in activity: Activity) -> String? {
     // A job has no path, and no status to tell.
-    let runs = activity.routes.filter { $0.text.contains("/") }.compactMap {
-      route -> (count: Int, text: String)? in
+    let routes = activity.routes.filter { route in route.text.contains("/") }
+    // The responses of 404 have an entry of their own.
+    let entries = Dictionary(grouping: routes, by: \.text)
+    let runs = routes.compactMap { route -> (count: Int, text: String)? in
       guard let burst = route.openFailures ?? route.openRefusals, isRecent(burst),
         !isOfPastOutage(burst),
-        let last = route.responses(ending: burst, where: { $0.outcome != .done }),
-        ![.loginRequired, .notFound].contains(last.kind)
+        let ending = route.responses(ending: burst, where: { $0.outcome != .done }),
+        ![.loginRequired, .notFound].contains(ending.kind)
       else { return nil }
-      let isUniform = route.responses.count { $0.outcome != .done } == 1
+      let others = (entries[route.text] ?? []).flatMap { entry in
+        entry.responses.filter { responses in responses.outcome != .done && responses != ending }
+      }
+      let last = others.reduce(ending) { latest, other in
+        guard let time = other.last, let end = latest.last else { return latest }
+        return time > end ? other : latest
+      }
+      let isUniform = others.allSatisfy { other in
+        guard let time = other.last, let start = burst.first.time else { return false }
+        return time < start
+      }
       let times = isUniform && burst.count > 1 ? Phrase.count(burst.count, "time") : "time"
       let answer = last.outcome == .abandoned ? "no answer" : String(last.status)
       return (burst.count, "\(route.text) got \(answer) the last \(times)")

@@ -52,6 +52,8 @@ struct FailingRoutes {
         burst.count == route.failures.count
         ? "\(burst.count) of \(total) \(noun)s"
         : "\(burst.count) of the last \(sinceFirst) accepted \(noun)s"
+    } else if wasRefused(route, after: burst.first) {
+      share = Phrase.count(burst.count, noun)
     } else {
       share = burst.count == 1 ? "the last \(noun)" : "the last \(burst.count) \(noun)s"
     }
@@ -62,6 +64,13 @@ struct FailingRoutes {
     var found = Self.symptom(fault, burst, responses)
     (found.symptom.kind, found.symptom.isOfGateway) = (.failedRequests, isOfGateway)
     return found
+  }
+
+  /// The responses of 404 have an entry of their own.
+  private func wasRefused(_ route: Activity.Route, after place: Occurrence) -> Bool {
+    activity.routes.contains { entry in
+      entry.text == route.text && entry.refusals.kept.last?.last.record ?? 0 > place.record
+    }
   }
 
   private func refusal(of route: Activity.Route) -> (symptom: Symptom, line: Evidence?)? {
