@@ -29,6 +29,8 @@ package struct FixDiagnosis {
   var lastRecords: [String: Timestamp] = [:]
   var requests: [RecentRequest] = []
   var activities: [String: Activity] = [:]
+  /// The project files of each service that were saved last.
+  var savedFiles: [String: [Workspace.File]] = [:]
   /// The options of `fix` that a script repeats for its own check.
   package var options: [String] = []
   /// A note on an earlier repair that has not ended.
@@ -143,6 +145,7 @@ extension FixDiagnosis {
     hasLocalFiles = reading.outcome.hasLocalFiles
     checks = reading.outcome.checks
     activities = isRunning ? reading.outcome.activities : [:]
+    savedFiles = reading.outcome.workspace?.services.mapValues(\.files) ?? [:]
     for log in reading.outcome.logs { lastRecords[log.service] = log.last }
     for (service, activity) in activities {
       requests += RecentRequest.all(of: service, in: activity)

@@ -91,7 +91,7 @@ package struct ProjectSite {
   }
 
   /// The standard output of `docker` alone; nil if it fails.
-  func text(of arguments: [String], seconds: Double) -> String? {
+  package func text(of arguments: [String], seconds: Double) -> String? {
     let result = program.run(
       arguments, environment: environment, seconds: seconds, joinsErrors: false)
     return result.status == 0 ? String(decoding: result.output, as: UTF8.self) : nil

@@ -74,14 +74,17 @@ def _has_image(name: str) -> bool:
     return shell(f"docker image inspect {name}").returncode == 0
 
 
-def _make_base_image() -> bool:
+def make_debian_image(name: str, packages: str) -> bool:
+    """Makes an image of Debian with some packages, unless it exists; false if that is not possible."""
+    if _has_image(name):
+        return True
     sources = shell("cat /etc/apt/sources.list.d/* /etc/apt/sources.list").stdout
     mirror = re.search(r"(?m)^[^#\n]*?(https?://\S+/debian)/?(\s|$)", sources)
     if not mirror:
         return False
     with tempfile.TemporaryDirectory() as folder:
-        install = f"debootstrap --variant=minbase --include={PACKAGES} bookworm root {mirror[1]}"
-        return shell(f"{install} && tar -C root -c . | docker import - {BASE}", cwd=folder).returncode == 0
+        install = f"debootstrap --variant=minbase --include={packages} bookworm root {mirror[1]}"
+        return shell(f"{install} && tar -C root -c . | docker import - {name}", cwd=folder).returncode == 0
 
 
 def require_images() -> None:
@@ -90,7 +93,7 @@ def require_images() -> None:
         reason = "no engine answers"
     elif shell("docker compose version").returncode:
         reason = "docker compose is not installed"
-    elif not (_has_image(BASE) or _make_base_image()):
+    elif not make_debian_image(BASE, PACKAGES):
         reason = "its image needs root and debootstrap"
     else:
         for name, lines in IMAGES.items():

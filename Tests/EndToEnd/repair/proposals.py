@@ -157,18 +157,17 @@ DATABASE = """  db:
 
 
 def backup() -> None:
-    """The printed commands bring back the rows that a patch has deleted, from a private dump."""
+    """A patch that deletes rows is rolled back, and the printed script brings them back."""
     deletes = f"{WORKS}; import os; os.system('psql -h db -U postgres -c \"drop table orders\"')"
     sql = "docker compose exec -T db psql -h 127.0.0.1 -Atc"
     with broken("backup", CRASHES, diff(CRASHES, deletes)) as project:
         (project.folder / "compose.yaml").write_text(COMPOSE + DATABASE)
         project.run(f"docker compose up -d db && {sql} 'create table orders as select 41 as cents'", timeout=120)
         said = project.run(f"{AGREE} {FIX} --patch ../answer0")
-        expect(said, "A rollback does not restore data", "saved a backup of db", is_repaired=True)
+        expect(said, "saved a backup of db", "postgres.orders is gone with its 1 row", "NOT REPAIRED", "TAKEN BACK")
         project.run(f"! {sql} 'table orders'")
-        assert project.run("find .. -name '*.sql' -perm 600")
-        for command in re.findall(r"^  (docker .*\S)", said.partition("next:")[2], re.MULTILINE):
-            project.run(command)
+        assert not project.run("find .. -name '*.sql' ! -perm 600")
+        project.run(re.findall(r"^  (sh .*\S)", said.partition("next:")[2], re.MULTILINE)[0])
         assert project.run(f"{sql} 'table orders'").strip() == "41"
 
 

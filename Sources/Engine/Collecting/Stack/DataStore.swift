@@ -7,13 +7,27 @@ import YAML
 
 /// A container that stores data, with the calls of the engine that back it up.
 package struct DataStore {
+  /// The calls and the script of a backup that logtriage makes itself; `backups.yaml` describes each.
+  package struct Procedure {
+    package let survey: [String]
+    package let dump: [String]
+    package let accounts: [String]
+    package let count: [String]
+    package let client: [String]
+    package let restore: String
+  }
+
   package let service: String
+  package let container: String
   package let isDatabase: Bool
-  package let backupName: String
-  /// The call that prints a backup; nil if none is known.
-  package let dump: [String]?
-  /// The call that reads that backup; nil if none is known.
-  package let restore: [String]?
+  package let backupEnding: String
+  /// The short call with which a user makes a backup; nil if none is known.
+  package let manualDump: [String]?
+  /// Nil unless logtriage knows how to restore such a store.
+  package let procedure: Procedure?
+
+  /// The time after which no further table is counted, and the most that one table may take.
+  package static let countingSeconds: Int = 10
 
   private static let rows = BuiltInPatterns.table("backups")
 
@@ -26,15 +40,25 @@ package struct DataStore {
         || variables.contains { name in container.variable(name) != nil }
     }
     guard row != nil || product?.dataPath != nil, !container.isOneOff else { return nil }
-    func call(_ key: String, options: [String]) -> [String]? {
+    func call(_ key: String, options: [String] = [], settings: String? = nil) -> [String]? {
       guard let script = row?[key]?.text else { return nil }
-      let whole = [row?["login"]?.text, script].compactMap(\.self).joined(separator: " ")
+      let whole = [settings, row?["login"]?.text, script].compactMap(\.self).joined(separator: " ")
       return ["exec"] + options + [container.name, "sh", "-c", whole]
     }
     service = container.service
+    self.container = container.name
     isDatabase = row != nil || product?.isDatabase == true
-    backupName = "\(container.name).\(row?["extension"]?.text ?? "backup")"
-    dump = call("dump", options: [])
-    restore = call("restore", options: ["-i"])
+    backupEnding = row?["extension"]?.text ?? "backup"
+    manualDump = call("manual")
+    if let survey = call("survey"), let dump = call("dump"), let accounts = call("accounts"),
+      let count = call("count", settings: "seconds=\(Self.countingSeconds);"),
+      let client = call("client", options: ["-i"]), let restore = row?["restore"]?.text
+    {
+      procedure = Procedure(
+        survey: survey, dump: dump, accounts: accounts, count: count, client: client,
+        restore: restore)
+    } else {
+      procedure = nil
+    }
   }
 }

@@ -27,9 +27,23 @@ extension RepairEngine {
     if let move = remedy.dataMove { return try carryOut(move, of: remedy) }
     keepImages(replacedBy: remedy)
     keepSettings(replacedBy: remedy)
-    let verdict = try carryOut(remedy.plan, of: remedy)
-    guard verdict.end.outcome == .notRepaired else { return verdict }
-    return try restartAfterReload(remedy) ?? verdict
+    let counted = countedStores
+    var verdict = try carryOut(remedy.plan, of: remedy)
+    // Mounted code may have run although an operation has failed.
+    guard verdict.end.outcome == .interrupted || acceptsRows(askingAbout: nil) else {
+      if !open.isEmpty { open[open.count - 1].isHarmful = true }
+      return (RepairResult(.notRepaired, lostRows + verdict.end.sentences), nil)
+    }
+    if verdict.end.outcome == .notRepaired {
+      countedStores = counted
+      verdict = try restartAfterReload(remedy) ?? verdict
+      countedStores = []
+      guard lostRows.isEmpty else { return (RepairResult(.notRepaired, lostRows), nil) }
+    }
+    if [.repaired, .notShown, .nextFault].contains(verdict.end.outcome), !counted.isEmpty {
+      verdict.end.sentences += rowSentences
+    }
+    return verdict
   }
 
   /// Notes how the files are brought into effect, with the edit and after `--undo`.

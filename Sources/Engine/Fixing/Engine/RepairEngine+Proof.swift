@@ -19,6 +19,10 @@ extension RepairEngine {
       return (RepairResult(.notRepaired, sentences), nil)
     }
     if observation.isDenied { return (RepairResult(.notRepaired, sentences), nil) }
+    guard acceptsRows(askingAbout: remedy) else {
+      open[open.count - 1].isHarmful = true
+      return (RepairResult(.notRepaired), nil)
+    }
     if outcome == .repaired {
       noteResolution(by: remedy, observation)
       result.notes += [observation.pendingMigrations].compactMap(\.self)
@@ -59,10 +63,10 @@ extension RepairEngine {
     return (RepairResult(continues ? .nextFault : .notRepaired, sentences), fresh)
   }
 
-  /// Notes a success that leaves no trace in the logs.
+  /// Notes a success that the logs alone do not show.
   private func noteResolution(by remedy: Remedy, _ observation: Observation) {
-    guard observation.isConfirmed || diagnosis.isMigration(remedy), let proof = openProof,
-      let deployed = open.last?.deployed
+    guard let proof = openProof, let deployed = open.last?.deployed,
+      observation.isConfirmed || diagnosis.isMigration(remedy) || proof.discountsEarlierCode
     else { return }
     result.resolutions.append(proof.resolution(at: deployed))
   }

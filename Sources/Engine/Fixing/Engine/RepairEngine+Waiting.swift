@@ -71,10 +71,16 @@ extension RepairEngine {
       var outcome = watch.observe(now, after: seconds)
       // The analysis that records the last known good configuration has to agree.
       if outcome == .repaired, !remedy.isFinal {
+        if case .open = question {
+          user.withdrawQuestion()
+          question = .closed
+        }
+        // Code that deletes rows must not be recorded as good.
+        guard acceptsRows(askingAbout: remedy) else { return observation(.notRepaired, of: watch) }
         outcome = watch.observe(try? site.diagnose(isTrial: false), after: seconds)
       }
       if let outcome, outcome != .notShownYet { return observation(outcome, of: watch) }
-      if !hasInstructed, watch.isReady, watch.result?.doubt != .changedStatus,
+      if !hasInstructed, watch.isReady, watch.result?.doubt?.isAnswered != true,
         let instruction = watch.result?.instruction
       {
         user.show("", redacted(instruction))
@@ -90,7 +96,7 @@ extension RepairEngine {
         question = .closed
         return take(answer, &watch)
       }
-      if remedy.author != .rule, isUndecided, watch.doubt == .changedStatus {
+      if remedy.author != .rule, isUndecided, watch.doubt?.isAnswered == true {
         outcome = .notShownYet
       }
       if outcome == nil, seconds - lastLine >= Self.silentSeconds {
@@ -128,7 +134,11 @@ extension RepairEngine {
     var sentences = watch.result?.sentences ?? []
     if outcome == .repaired {
       if !hasWorkedAround, watch.pendingMigrations == nil {
-        sentences.insert("No fault is left.", at: 0)
+        let isWhole = watch.result?.hasUncheckedRoutes != true
+        sentences.insert(
+          isWhole
+            ? "No fault is left." : "The failure has ended, but some routes were not checked.",
+          at: 0)
       }
     } else if watch.summary != sentences.joined(separator: " ") {
       let isRelevant = watch.result?.state != .recovered || watch.result?.hasProgress == true

@@ -42,11 +42,16 @@ package final class RepairEngine {
   var open: [Attempt] = []
   /// What was done so far; the outcome is set at the end.
   var result: RepairResult = RepairResult(.notApplied)
-  private var tried: [Remedy] = []
+  private(set) var tried: [Remedy] = []
   /// The remedies that were rolled back before another author was asked.
   var withdrawn: [Remedy] = []
   /// The databases of which this run has saved a dump.
   var backedUp: Set<String> = []
+  /// The databases before the present attempt, until they are compared.
+  var countedStores: [CountedStore] = []
+  /// What the last comparison of rows has covered, and a loss that nobody has accepted.
+  var rowSentences: [String] = []
+  var lostRows: [String] = []
   /// The author of `--patch` or `--ask`; nil where only the rules propose.
   package var proposer: (any Proposer)?
 
@@ -96,13 +101,16 @@ package final class RepairEngine {
     default: keep()
     }
     (result.outcome, result.sentences) = (end.outcome, end.sentences.map(redacted))
+    result.hasLostRows = !lostRows.isEmpty
     (result.otherFault, result.continuation) = (end.otherFault, end.continuation)
     result.undoCommand =
       journal.records(of: site.folder).first { $0.entry.session == session && $0.canUndo }?
       .undoCommand
     if result.undoCommand != nil { result.isRolledBack = false }
     if result.isRolledBack, end.outcome != .repaired { result.repairs = [] }
-    if result.isRolledBack, tried.contains(where: mayChangeData), !diagnosis.stores().isEmpty {
+    if result.isRolledBack, tried.contains(where: mayChangeData), !diagnosis.stores().isEmpty,
+      !result.hasLostRows
+    {
       result.notes.append("The rollback did not restore any data that the edited code has changed.")
     }
     return result
@@ -122,7 +130,7 @@ package final class RepairEngine {
       let earlierAttempts = open.count
       let verdict = try pursue(remedy)
       end = verdict.end
-      let hasOtherAuthor = canPropose && !remedy.isFinal
+      let hasOtherAuthor = canPropose && !remedy.isFinal && lostRows.isEmpty
       switch end.outcome {
       case .nextFault:
         rule = verdict.fresh.flatMap(nextRemedy)
@@ -203,11 +211,14 @@ package final class RepairEngine {
       site.holdSignals()
       if !trial.effect.isNamedByError, let restart = prepared.restart(without: restarted) {
         restarted.formUnion(restart.activated)
+        let counted = countedStores
         if let healed = try healing(by: restart) { return (healed, nil) }
+        countedStores = counted
       }
       tried.append(trial)
       let verdict = try attempt(prepared)
       end = verdict.end
+      guard lostRows.isEmpty else { return verdict }
       guard end.outcome == .notRepaired, number + 1 < remedy.attempts.count else {
         guard end.outcome == .notRepaired, withheld != nil else { return verdict }
         break
@@ -231,6 +242,7 @@ package final class RepairEngine {
     // Beside another fault, an attempt is kept if it has ended its own incident.
     let isKept = open.isEmpty
     abandon(keepsProven: false)
+    guard lostRows.isEmpty else { return end }
     guard end.outcome == .repaired || isKept else {
       if end.outcome == .interrupted { return end }
       user.show("Nothing shows that the restart has helped.")
@@ -283,9 +295,12 @@ package final class RepairEngine {
     for warning in diagnosis.warnings(about: trial) + site.warnings(about: trial) {
       user.show("", redacted(warning))
     }
-    guard let warning = dataWarning(about: trial) else { return }
-    user.show("", warning)
-    showBackupCommands(before: trial)
+    if let path = trial.fileThatOnlyCatches {
+      user.show(
+        "",
+        redacted("The diff only catches errors in \(path), and leaves the failing code as it is."))
+    }
+    warnAboutData(before: trial)
   }
 
   /// Whether the user has accepted all obstacles; the others are shown.

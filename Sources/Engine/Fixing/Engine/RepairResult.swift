@@ -48,6 +48,10 @@ package struct RepairResult: Sendable {
   package var undoCommand: String?
   /// Further sentences about edits and data that remain.
   package var notes: [String] = []
+  /// The command that restores each database of which a backup was made.
+  package var restores: [(service: String, command: String)] = []
+  /// Whether tables have lost rows, and nobody has accepted that.
+  package var hasLostRows: Bool = false
   /// The commands that the user may want to run next, each group below its explanation.
   package var nextSteps: [(text: String, commands: [String])] = []
   /// What later reports have to see before they call the stack recovered.

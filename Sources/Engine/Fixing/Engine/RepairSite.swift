@@ -27,6 +27,8 @@ package protocol RepairSite {
   var outputOfLastFailure: String { get }
   /// Makes one call that writes its output to a private file, and returns the message of its failure.
   func run(_ call: [String], savingOutputAs path: String) -> String?
+  /// The standard output of one call; nil if it fails or takes longer.
+  func output(of call: [String], seconds: Double) -> String?
   func run(cluster call: ClusterCall) -> OperationResult
   /// A call of the engine as shell text.
   func line(_ call: [String]) -> String
@@ -48,9 +50,13 @@ package protocol RepairUser {
   func show(_ text: String)
   /// Shows prose beside a label.
   func show(_ label: String, _ text: String)
+  /// Shows a paragraph that somebody else has written.
+  func show(quoting paragraph: String)
   func agrees(to remedy: Remedy, in project: String) throws(FixFailure) -> Bool
-  /// Offers a dump of a database; false if nobody can be asked.
-  func wantsBackup(of service: String) -> Bool
+  /// Whether a person answers questions.
+  var canAnswer: Bool { get }
+  /// Asks for yes or no; nil if nobody can be asked.
+  func answer(_ question: String, byDefault: Bool) -> Bool?
 
   /// Asks "Does it work now?" without waiting for the answer; false if nobody can be asked.
   func askWhetherItWorks(after explanation: String) -> Bool

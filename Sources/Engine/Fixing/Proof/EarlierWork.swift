@@ -17,6 +17,10 @@ struct EarlierWork: Codable {
     var expectsContent: Bool?
     /// Whether requests kept coming, so that waiting for the next one makes sense.
     var hasTraffic: Bool?
+    /// Whether it belongs to a changed service, although only a proxy logs it or the service was down.
+    var isOfEditedCode: Bool?
+    /// Whether it last succeeded before the present run, so that a failure need not be the change's.
+    var isOfEarlierRun: Bool?
   }
 
   /// The services that ran and are started anew or reloaded.
@@ -40,21 +44,48 @@ struct EarlierWork: Codable {
     self.restarted = restarted
     servers = restarted.filter { name in before.listens(name) == true }
     services = restarted.union(clients.map(\.name)).subtracting(before.troubled)
+    let edited = editsProgram ? changed : []
+    let proxies = Self.proxies(of: edited, in: before)
     routes = before.requests.compactMap { request in
       // In other services, what has not succeeded since the fault began may be a part of it.
-      let start = before.container(of: request.service)?.state.started
       let isSinceOnset = request.time >= onset ?? request.time
-      let isOfChangedRun =
-        restarted.contains(request.service) && request.time >= start ?? request.time
-      guard request.outcome == .done, isSinceOnset || isOfChangedRun,
+      let servers = proxies[request.service] ?? [request.service]
+      let isOfChangedRun = servers.allSatisfy { name in
+        let start = before.container(of: name)?.state.started
+        return restarted.contains(name) && request.time >= start ?? request.time
+      }
+      let isOfEditedCode = !edited.isDisjoint(with: servers)
+      guard request.outcome == .done, isSinceOnset || isOfChangedRun || isOfEditedCode,
         !failed.contains(request.route, of: request.service)
       else { return nil }
       let age = before.reading?.outcome.report.identity.time?.seconds(since: request.time) ?? 0
       return Route(
         service: request.service, name: request.route, wasRefused: request.refusals > 0,
         expectsContent: editsProgram && request.redirects == 0,
-        hasTraffic: request.successes >= Self.traffic.count && age <= Self.traffic.seconds)
+        hasTraffic: request.successes >= Self.traffic.count && age <= Self.traffic.seconds,
+        isOfEditedCode: isOfEditedCode, isOfEarlierRun: !isSinceOnset && !isOfChangedRun)
     }
+  }
+
+  /// The services that log the requests of some servers without an access log, each with those servers.
+  private static func proxies(of servers: Set<String>, in look: FixDiagnosis) -> [String: [String]]
+  {
+    let logging = Set(look.requests.map(\.service))
+    var proxies: [String: [String]] = [:]
+    for server in servers.subtracting(logging).sorted() {
+      var seen: Set<String> = [server]
+      var inner: Set<String> = [server]
+      while !inner.isEmpty {
+        let outer = look.services { status in !inner.isDisjoint(with: status.dependsOn) }
+          .subtracting(seen)
+        for proxy in outer.intersection(logging).subtracting(servers) {
+          proxies[proxy, default: []].append(server)
+        }
+        seen.formUnion(outer)
+        inner = outer.subtracting(logging)
+      }
+    }
+    return proxies
   }
 
   /// A sentence on work that no longer succeeds; failures up to `settled` may stem from the restart.
@@ -81,9 +112,9 @@ struct EarlierWork: Codable {
   private func failure(of route: Route, in now: FixDiagnosis, after time: Timestamp)
     -> RecentRequest?
   {
-    guard let last = now.lastRequest(route.name, of: route.service), last.time > time else {
-      return nil
-    }
+    guard route.isOfEarlierRun != true, let last = now.lastRequest(route.name, of: route.service),
+      last.time > time
+    else { return nil }
     // A single rejection or redirect is an ordinary response.
     let isRejected = last.outcome.isClientError && !route.wasRefused && last.refusals > 1
     let isRedirected = last.isRedirect && route.expectsContent == true && last.redirects > 1
@@ -107,8 +138,17 @@ struct EarlierWork: Codable {
   }
 
   /// The routes of the changed services that have not succeeded again.
-  private func unconfirmed(in now: FixDiagnosis, since change: Timestamp) -> [String] {
+  func unconfirmed(in now: FixDiagnosis, since change: Timestamp) -> [String] {
     names(of: ownRoutes.filter { route in !hasSucceeded(route, in: now, since: change) })
+  }
+
+  /// Asks for the routes that edited code may have broken, since one success ends the wait.
+  func instruction(in now: FixDiagnosis, since change: Timestamp) -> String? {
+    let open = ownRoutes.filter { route in
+      route.isOfEditedCode == true && route.hasTraffic != true && route.name.hasPrefix("GET ")
+        && !hasSucceeded(route, in: now, since: change)
+    }
+    return ProofResult.sentence("First try what worked before", names(of: open)).first
   }
 
   /// Which routes of the changed services were seen to succeed, and which were not.
@@ -119,7 +159,9 @@ struct EarlierWork: Codable {
         "Worked before the change, and not requested since", unconfirmed(in: now, since: change))
   }
 
-  private var ownRoutes: [Route] { routes.filter { route in restarted.contains(route.service) } }
+  private var ownRoutes: [Route] {
+    routes.filter { route in restarted.contains(route.service) || route.isOfEditedCode == true }
+  }
 
   private func hasSucceeded(_ route: Route, in now: FixDiagnosis, since change: Timestamp) -> Bool {
     guard let last = now.lastRequest(route.name, of: route.service) else { return false }

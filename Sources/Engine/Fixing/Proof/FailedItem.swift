@@ -24,6 +24,8 @@ struct FailedItem: Codable {
   /// Whether the route has succeeded, or has failed in application code.
   var isKnownToExist: Bool = false
   var failures: FormerFailures = FormerFailures()
+  /// Whether all its successes are those of code that has been edited since.
+  var hasOutdatedSuccesses: Bool?
   var scope: Scope?
   /// The HTTP status with which it failed; nil for a job.
   var status: Int?

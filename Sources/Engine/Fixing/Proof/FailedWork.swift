@@ -67,9 +67,23 @@ struct FailedWork: Codable {
         period = max(period, container.state.finished?.seconds(since: start) ?? 0)
       }
     }
+    noteRates(among: members, in: before)
+  }
+
+  /// Notes how often each item has failed, counting only the attempts of the code that ran last.
+  private mutating func noteRates(among members: Set<String>, in before: FixDiagnosis) {
     let histories = Self.histories(of: failed, in: before)
     for (index, item) in failed.enumerated() {
-      failed[index].failures = histories[item.service]?.failures(of: item.work) ?? item.failures
+      guard let history = histories[item.service] else { continue }
+      failed[index].failures = history.failures(of: item.work)
+      guard item.error == nil, failed[index].failures.rate != .always else { continue }
+      // A proxy logs the failures of the code behind it.
+      let servers = before.status(of: item.service)?.dependsOn ?? []
+      let edits = members.intersection(servers + [item.service]).flatMap(before.timesOfLoadedEdits)
+      guard edits.contains(where: { time in history.hasOnlyFailed(route: item.route, since: time) })
+      else { continue }
+      failed[index].failures = FormerFailures()
+      failed[index].hasOutdatedSuccesses = true
     }
   }
 
@@ -135,6 +149,8 @@ struct FailedWork: Codable {
   // MARK: After the change
 
   var services: [String] { (failed + refused).map(\.service) }
+
+  var discountsEarlierCode: Bool { failed.contains { item in item.hasOutdatedSuccesses == true } }
 
   var names: [String] { (failed + refused).map(\.name).distinct().sorted() }
 

@@ -1,6 +1,7 @@
 import Diagnosis
 import Docker
 import Findings
+import Intake
 
 /// A restarted container keeps its log, so its earlier errors have to be told from new ones.
 extension FixDiagnosis {
@@ -13,6 +14,22 @@ extension FixDiagnosis {
     let earliest = started.adding(seconds: -Self.startLag)
     guard let finished = state.finished, finished < started else { return earliest }
     return max(earliest, finished)
+  }
+
+  /// When the mounted files were saved that a service has loaded since, by a restart or a reload.
+  ///
+  /// A rebuilt service needs none, since its new container has a new log.
+  func timesOfLoadedEdits(of service: String) -> [Timestamp] {
+    let readyLines = activities[service]?.lines.kinds(of: [.ready, .start]) ?? []
+    let starts =
+      readyLines.map(\.bursts.kept.last?.last.time) + [container(of: service)?.state.started]
+    let lastStart = starts.compactMap(\.self).max()
+    let loaded = savedFiles[service, default: []].filter { file in
+      let isReadPerRequest = file.path.hasSuffix(".php")
+      return file.role == .mounted
+        && (isReadPerRequest || lastStart.map { time in time >= file.saved } == true)
+    }
+    return loaded.map(\.saved)
   }
 
   /// Whether a service counts as failing for more than the errors of an earlier run.

@@ -20,11 +20,16 @@ package struct ProofResult: Equatable, Sendable {
   var hasProgress: Bool = false
   /// Whether the result is a failure that further waiting cannot change.
   var isConclusive: Bool = false
+  /// Whether routes that worked before have not been requested since.
+  var hasUncheckedRoutes: Bool = false
   /// Why only the user can decide what is still open; nil if the log may yet decide it.
   var doubt: Doubt?
 
   enum Doubt: Sendable {
-    case changedStatus, noAccessLog
+    case changedStatus, caughtError, noAccessLog
+
+    /// Whether the log has the new response, so that repeating the request shows nothing more.
+    var isAnswered: Bool { self != .noAccessLog }
   }
 
   private static let maxNames = 8

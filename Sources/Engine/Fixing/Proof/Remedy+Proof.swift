@@ -1,4 +1,5 @@
 import Basics
+import BuiltInPatterns
 import ComposeFile
 import Diagnosis
 import Findings
@@ -14,6 +15,29 @@ extension Remedy {
         ConfigurationFile.matches(file.path)
         || [".env", ".yml", ".yaml"].contains { mark in file.path.contains(mark) }
       return !isSettings && Self.lines(of: file.before) != Self.lines(of: file.after)
+    }
+  }
+
+  /// A file to which an outside diff adds an error handler without changing a word of the former code.
+  var fileThatOnlyCatches: String? {
+    guard author != .rule else { return nil }
+    let handlers = Set(BuiltInPatterns.words("proposals/catching"))
+    let catching = files.first { file in
+      let changes = LineChange.all(from: file.before, to: file.after)
+      let oldLines = file.before.splitAtLineFeeds()
+      let removed = Self.codeWords(in: changes.flatMap { change in oldLines[change.range] })
+      let added = Self.codeWords(in: changes.flatMap(\.lines))
+      return !file.isNew && Set(removed).isSubset(of: added)
+        && added.count(where: handlers.contains) > removed.count(where: handlers.contains)
+    }
+    return catching?.path
+  }
+
+  private static func codeWords(in lines: [ArraySlice<UInt8>]) -> [String] {
+    let code = lines.map { line in String(decoding: line, as: UTF8.self).trimmingBlanks }
+      .filter { line in !["#", "//", "*", "/*"].contains(where: line.hasPrefix) }
+    return code.flatMap { line in
+      line.split { character in !character.isAlphanumeric(or: "_") }.map(String.init)
     }
   }
 

@@ -18,6 +18,8 @@ struct RepairProof: Codable {
   private var doubtsChanges: Bool = false
   /// Whether the build passes only because one of its steps is gone or may fail.
   private var skipsBuildStep: Bool = false
+  /// Whether the edit only catches the error, so that any log looks well; nil where it is not known.
+  private var onlyCatchesError: Bool?
 
   init(of remedy: Remedy, before: FixDiagnosis) {
     let root = remedy.incident ?? ""
@@ -38,6 +40,7 @@ struct RepairProof: Codable {
     }
     doubtsChanges = followsChanges && !failed.hasRoutes
     skipsBuildStep = remedy.skipsBuildStep
+    onlyCatchesError = remedy.fileThatOnlyCatches != nil
   }
 
   /// The proof for all incidents of a stack, whatever change follows.
@@ -60,6 +63,9 @@ struct RepairProof: Codable {
 
   /// The requests, jobs and tasks that failed.
   var failedNames: [String] { failed.names }
+
+  /// Whether it leaves out successes of earlier code, which the log still has.
+  var discountsEarlierCode: Bool { failed.discountsEarlierCode }
 
   /// The record that these failures are resolved by a change at a time.
   func resolution(at change: Timestamp) -> StackHistory.Resolution {
@@ -88,7 +94,23 @@ struct RepairProof: Codable {
       return ProofResult(state: .harmed, sentences: [evasion])
     }
     var result = failed.result(in: now, since: change, settled: settled, isConfirmed: isConfirmed)
+    if let instruction = result.instruction,
+      let others = earlier.instruction(in: now, since: change)
+    {
+      result.instruction = "\(others) \(instruction)"
+    }
     guard result.state == .recovered else { return result }
+    if onlyCatchesError == true {
+      guard isConfirmed else {
+        let doubt =
+          "The edit only catches the error, so the log cannot show whether the result is right."
+        return ProofResult(
+          state: .untried, sentences: result.sentences + [doubt], doubt: .caughtError)
+      }
+      result.sentences.append(
+        "You confirmed that it works, although the edit only catches the error.")
+      result.hasProgress = true
+    }
     if let gap = gap(in: now, after: seconds) {
       guard isConfirmed else { return ProofResult(state: .untried, sentences: [gap]) }
       if !result.hasProgress { result.sentences.append("You confirmed that it works.") }
@@ -97,6 +119,7 @@ struct RepairProof: Codable {
     let others = earlier.sentences(in: now, since: change)
     let signs = services.compactMap { service in service.signOfWork(in: now) }
     result.sentences += others + signs
+    result.hasUncheckedRoutes = !earlier.unconfirmed(in: now, since: change).isEmpty
     return result
   }
 
@@ -129,6 +152,8 @@ struct RepairProof: Codable {
     earlier.add(later.earlier, beside: failed)
     doubtsChanges = later.doubtsChanges
     skipsBuildStep = skipsBuildStep || later.skipsBuildStep
+    // A report that sees the fault again knows of no edit, and the error is no longer caught then.
+    onlyCatchesError = later.onlyCatchesError.map { catches in catches || onlyCatchesError == true }
     services = (services + later.services).distinct(by: \.name)
   }
 

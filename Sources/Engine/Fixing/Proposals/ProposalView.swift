@@ -21,10 +21,18 @@ struct ProposalView {
     user.show("PROPOSAL", Self.origin(author))
     let review = Result { () throws(PatchRefusal) in try self.review(answer, by: author) }
     let text = (try? review.get()) == nil ? answer.reason : answer.explanation
-    // The lines are not wrapped, since they may be commands.
     let lines = redacted(text).shortened(to: Self.maxCharacters).split(
       separator: "\n", omittingEmptySubsequences: false)
-    for line in lines where !text.isEmpty { user.show("  | " + line) }
+    var isInCode = false
+    for line in lines where !text.isEmpty {
+      if ["```", "~~~"].contains(where: line.drop(while: \.isWhitespace).hasPrefix) {
+        isInCode.toggle()
+      }
+      // Only sentences are wrapped, since other lines may be commands.
+      let isSentence =
+        !isInCode && line.first?.isWhitespace == false && ".:".contains(line.last ?? " ")
+      if isSentence { user.show(quoting: String(line)) } else { user.show("  | " + line) }
+    }
     do {
       let reviewed = try review.get()
       var redactor = diagnosis.redactor

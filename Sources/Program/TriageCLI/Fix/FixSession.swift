@@ -91,18 +91,20 @@ final class FixSession: RepairUser {
     }
   }
 
-  private var asksUser: Bool {
+  var canAnswer: Bool {
     agreement == nil && source.consent == .asked && commandContext.canAsk
   }
 
-  func wantsBackup(of service: String) -> Bool {
-    asksUser && Self.confirms("Back up the databases of \(service) first (recommended)?")
+  func answer(_ question: String, byDefault: Bool) -> Bool? {
+    guard canAnswer else { return nil }
+    guard byDefault else { return Self.confirms(question) }
+    return !["n", "no"].contains(Self.answer(question + " [Y/n] ")?.filter(\.isLetter))
   }
 
   private static let verdictQuestion = "Does it work now? [y/n/skip] "
 
   func askWhetherItWorks(after explanation: String) -> Bool {
-    guard asksUser else { return false }
+    guard canAnswer else { return false }
     show("", explanation)
     CommandLineProgram.writeError(Self.verdictQuestion)
     return true
@@ -132,7 +134,7 @@ final class FixSession: RepairUser {
 
   private func confirmsLastRepair() -> Bool {
     show("The last repair has not been verified.")
-    guard asksUser else { return false }
+    guard canAnswer else { return false }
     guard ["y", "yes"].contains(Self.answer(Self.verdictQuestion)) else {
       show("To roll it back, run logtriage fix --undo.")
       return false
@@ -205,6 +207,22 @@ final class FixSession: RepairUser {
       show("next:", step.text)
       for command in step.commands { show("  " + command) }
     }
+    for (service, command) in result.restores {
+      guard result.hasLostRows else {
+        show("To restore \(service) from its backup: \(command)")
+        continue
+      }
+      show(
+        "next:",
+        "Nothing was restored. This restores \(service) from its backup, and keeps the present data too:"
+      )
+      show("  " + command)
+    }
+    if result.hasLostRows, result.restores.isEmpty {
+      show(
+        "next:",
+        "This repair made no backup that it can restore. Get the rows from one of your own.")
+    }
     if let command = result.undoCommand { show("\(command) restores the files.") }
     if let command = result.continuation { show("To continue:\n  \(command)") }
     return (output, errors, status.rawValue)
@@ -214,6 +232,12 @@ final class FixSession: RepairUser {
     let lines = SanitizedText.lines(text.hasSuffix("\n") ? text : text + "\n")
     guard let writeOutput = commandContext.writeOutput else { return output += lines }
     _ = writeOutput(Array(WorkflowCommands.defused(lines).utf8))
+  }
+
+  func show(quoting paragraph: String) {
+    let margin = "  | "
+    let lines = Wrapping.lines(paragraph, width: commandContext.terminal.width - margin.count)
+    for line in lines { show(margin + line) }
   }
 
   func show(_ label: String, _ text: String) {

@@ -87,6 +87,10 @@ final class LocalRepairSite: RepairSite {
     project.run(call, savingOutputAs: path)
   }
 
+  func output(of call: [String], seconds: Double) -> String? {
+    project.text(of: call, seconds: seconds)
+  }
+
   func run(cluster call: ClusterCall) -> OperationResult {
     guard let result = inFolder({ ClusterStep.run(call, timeout: timeout, commandContext) }) else {
       return .failed("\(folder) cannot be entered.", hasAdvice: false)

@@ -52,8 +52,12 @@ final class FakeRepairSite: RepairSite, RepairUser {
 
   /// The answers of the user; without a verdict, nobody can be asked.
   var verdict: UserVerdict?
-  var acceptsBackup: Bool = false
+  /// By the first word of the question; without an answer, nobody can be asked.
+  var replies: [String: Bool] = [:]
   var hasDatabase: Bool = false
+  /// What the database answers to the survey, and to a count before and after the cure.
+  var survey: String? = "bytes\t8000\n"
+  var rowCounts: (before: String?, after: String?) = (nil, nil)
   /// What an editor saves in the first file while the repair waits.
   var savedText: String?
   var secondsPerLook: Double = 30
@@ -66,6 +70,9 @@ final class FakeRepairSite: RepairSite, RepairUser {
   /// The text that the files had at each dump.
   private(set) var dumps: [String] = []
   private(set) var output: String = ""
+  private(set) var questions: [String] = []
+  /// How often the cured stack was analysed in the way that records a good state.
+  private(set) var goodStates: Int = 0
   private(set) var steps: Int = 0
   /// The texts with which `app` was started.
   private(set) var starts: [String] = []
@@ -211,6 +218,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
 
   func diagnose(isTrial: Bool) throws(FixFailure) -> FixDiagnosis {
     if fails() { throw FixFailure(reason: "no answer") }
+    if works, !isTrial { goodStates += 1 }
     if failsAtLastLook, !isTrial { cure = "none" }
     return diagnosis
   }
@@ -249,6 +257,11 @@ final class FakeRepairSite: RepairSite, RepairUser {
     return call.contains(where: refusedWords.contains) ? "failed" : nil
   }
 
+  func output(of call: [String], seconds: Double) -> String? {
+    guard call.last?.contains("listed") == true else { return survey }
+    return works ? rowCounts.after : rowCounts.before
+  }
+
   func run(cluster call: ClusterCall) -> OperationResult {
     fails() ? .failed("failed", hasAdvice: false) : check
   }
@@ -271,7 +284,13 @@ final class FakeRepairSite: RepairSite, RepairUser {
   func show(_ text: String) { output += text }
   func show(_ label: String, _ text: String) { output += text }
   func agrees(to remedy: Remedy, in project: String) -> Bool { !fails() }
-  func wantsBackup(of service: String) -> Bool { acceptsBackup }
+  func show(quoting paragraph: String) { output += paragraph }
+  var canAnswer: Bool { !replies.isEmpty }
+  func answer(_ question: String, byDefault: Bool) -> Bool? {
+    guard canAnswer else { return nil }
+    questions.append(question)
+    return replies[String(question.prefix(while: \.isLetter))] ?? byDefault
+  }
   func askWhetherItWorks(after explanation: String) -> Bool { verdict != nil }
   func pendingAnswer() -> UserVerdict? { verdict }
   func withdrawQuestion() {}

@@ -100,6 +100,57 @@ struct RepairProofTests {
     #expect(try Self.result(from: before, to: now).state == state)
   }
 
+  /// The requests come at the seconds 1 to 3, and the service has last started at 2.6.
+  @Test(arguments: [
+    ("app.py", 2.5, ProofResult.State.recovered), ("app.py", 0.5, .untried),
+    ("app.py", 2.8, .untried), ("index.php", 2.8, .recovered),
+  ])
+  func successesOfEarlierCodeDoNotMakeAFailureIntermittent(
+    path: String, second: Double, state: ProofResult.State
+  ) throws {
+    var before = try Self.look(.failing, answers: [(1, 500), (1, 200), (1, 500)])
+    before.containers[0].state.started = Timestamp(nanoseconds: 2_600_000_000)
+    let saved = Timestamp(nanoseconds: Int64(second * 1e9))
+    before.savedFiles = ["app": [Workspace.File(path: path, role: .mounted, saved: saved)]]
+    let now = try Self.look(.healthy, answers: [(1, 200)])
+    #expect(try Self.result(from: before, to: now).state == state)
+  }
+
+  /// The same look, in which only a proxy logs the requests.
+  private static func behindProxy(_ look: FixDiagnosis, isConnected: Bool) -> FixDiagnosis {
+    var look = look
+    var proxy = ServiceStatus(name: "proxy", state: .healthy, reason: "", since: nil)
+    proxy.dependsOn = isConnected ? ["app"] : []
+    look.assessment.services.append(proxy)
+    look.activities = ["proxy": look.activities["app"] ?? Activity()]
+    look.requests = RecentRequest.all(of: "proxy", in: look.activities["proxy"] ?? Activity())
+    return look
+  }
+
+  private static func resultOfPatch(from before: FixDiagnosis, to now: FixDiagnosis) -> ProofResult
+  {
+    var remedy = FakeRepairSite.remedy("a")
+    remedy.author = .patch
+    return RepairProof(of: remedy, before: before).result(
+      in: now, since: change, settled: change, after: 60, isConfirmed: true)
+  }
+
+  @Test(arguments: [true, false])
+  func aRouteThatOnlyAProxyLogsIsListedAsUnchecked(isConnected: Bool) throws {
+    let before = Self.behindProxy(
+      try Self.look(.failing, answers: [(2, 200)]), isConnected: isConnected)
+    let now = Self.behindProxy(try Self.look(.healthy), isConnected: isConnected)
+    let sentences = Self.resultOfPatch(from: before, to: now).sentences
+    #expect(
+      sentences.contains("Worked before the change, and not requested since: GET /2.")
+        == isConnected)
+  }
+
+  @Test func theRoutesOfACrashedServiceAreListedAsUnchecked() throws {
+    let before = try Self.look(.failing, status: "exited", answers: [(2, 200)])
+    #expect(Self.resultOfPatch(from: before, to: try Self.look(.healthy)).hasUncheckedRoutes)
+  }
+
   @Test func aCrashInBetweenDoesNotClearTheFailedRoute() throws {
     let remedy = FakeRepairSite.remedy("a")
     var proof = RepairProof(of: remedy, before: try Self.look(.failing, answers: [(1, 500)]))

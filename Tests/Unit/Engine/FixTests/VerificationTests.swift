@@ -1,11 +1,12 @@
 import Diagnosis
 import Findings
+import Foundation
 import Intake
 import Testing
 
 @testable import Fixing
 
-/// What `fix --apply` concludes about a patch, and what it does to protect data.
+/// What `fix --apply` concludes about a patch.
 struct VerificationTests {
   private typealias Statuses = [UInt64: Int]
 
@@ -44,6 +45,41 @@ struct VerificationTests {
     #expect(result.sentences.joined().contains("You confirmed") == (expected.0 == .works))
   }
 
+  private static func site(changing code: String, to edited: String) throws -> FakeRepairSite {
+    let site = try Self.site([1: 500], [1: 200])
+    var file = Remedy.EditedFile(
+      path: "app.py", before: Array(code.utf8), after: Array(edited.utf8))
+    file.isSaved = true
+    try edited.write(toFile: site.folder + "/app.py", atomically: false, encoding: .utf8)
+    site.trials[0].files.append(file)
+    return site
+  }
+
+  private static let failingCode = "return STOCK['kite']\n"
+  private static let catchingCode = "try:\n  return STOCK['kite']\nexcept Exception:\n  return []\n"
+
+  @Test(
+    arguments: [
+      (UserVerdict.works, RepairResult.Outcome.repaired), (.fails, .notRepaired),
+      (.skipped, .notShown), (nil, .notShown),
+    ] as [(UserVerdict?, RepairResult.Outcome)])
+  func theUserDecidesAnEditThatOnlyCatchesTheError(
+    verdict: UserVerdict?, outcome: RepairResult.Outcome
+  ) throws {
+    let site = try Self.site(changing: Self.failingCode, to: Self.catchingCode)
+    site.verdict = verdict
+    #expect(try site.repair().outcome == outcome)
+    #expect(site.output.contains("only catches errors in app.py"))
+  }
+
+  @Test(arguments: [
+    catchingCode.replacing("'kite'", with: "'kites'"),
+    "# except on Sundays\nload()\n" + failingCode,
+  ])
+  func anEditThatChangesTheFailingCodeNeedsNoAnswer(edited: String) throws {
+    #expect(try Self.site(changing: Self.failingCode, to: edited).repair().outcome == .repaired)
+  }
+
   @Test func theLogOutweighsTheUser() throws {
     let site = try Self.site([1: 500], [1: 500])
     site.verdict = .works
@@ -76,22 +112,6 @@ struct VerificationTests {
     let old = LoggedError(message: "'cost'", frame: StackFrame(path: "/app/a.py", line: 1))
     let new = LoggedError(message: message, frame: StackFrame(path: "/app/a.py", line: line))
     #expect(EditedCode([file]).hasFixed(old, leaving: [new]) == isProgress)
-  }
-
-  @Test(arguments: [(Remedy.Author.patch, ["user\n"]), (.rule, [])])
-  func outsideCodeIsWrittenOnlyAfterTheDump(author: Remedy.Author, dumps: [String]) throws {
-    let site = try Self.site([1: 500], [1: 200])
-    site.trials[0].author = author
-    (site.hasDatabase, site.acceptsBackup) = (true, true)
-    #expect(try site.repair().nextSteps.count == dumps.count)
-    #expect(site.dumps == dumps)
-  }
-
-  @Test func aFailedDumpStopsTheRepair() throws {
-    let site = try Self.site([1: 500], [1: 200])
-    (site.hasDatabase, site.acceptsBackup, site.refusedWords) = (true, true, ["postgres"])
-    #expect(try site.repair().outcome == .failed(.notApplied))
-    #expect(site.texts == [FakeRepairSite.usersText] && site.starts.isEmpty)
   }
 
   @Test(arguments: [
