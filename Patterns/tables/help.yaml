@@ -131,9 +131,14 @@
     - >-
       If some replicas hold objects that others have deleted, it first stops the clients, saves
       those objects, and asks what to do. --yes does not answer that question; --conflicts does.
+      Its choice "majority" accepts the proposals, and leaves objects without one as they are.
+    - >-
+      --restore brings back the saved objects that it has deleted. It skips ids that exist, and
+      fails if the server rejects an object or a reference.
     - *repair-step
   examples:
     - logtriage cluster fill --yes
+    - logtriage cluster fill --restore shop-conflicts-1 --yes
   statuses: *of-repair-step
 
 - command: cluster load

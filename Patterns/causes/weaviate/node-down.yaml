@@ -53,6 +53,7 @@ remedy:
     - text: Do not empty the volume of a node that is down, and do not stop another node meanwhile.
     - unless: [weaviate/api/all-replicated]
       text: If such a node holds shards of a collection with replication factor 1, they exist nowhere else.
+    - text: If it has replicas, do not start it by hand; deleted objects can come back within seconds.
   steps:
     - do: >-
         If `docker stats` shows {weaviate/silent-with-memory-limit} at its memory limit, raise the
@@ -60,6 +61,7 @@ remedy:
       optional: true
       when: [weaviate/silent-with-memory-limit]
     - do: Start the containers that are down
+      why: logtriage cluster up first keeps the server from undoing the deletes that they have missed
       command: '{cluster:up}'
     - do: Wait until they are ready
       why: a node without CLUSTER_JOIN contacts nobody; if it stays alone, another node is restarted

@@ -45,11 +45,6 @@ package struct CopyPartition: Equatable, Sendable {
       ofObject: id, in: collection, tenant: tenant, includesVector: true, node: node)
   }
 
-  /// The path of a read that brings all replicas of an object to its newest version.
-  package func repairPath(_ id: String) -> String {
-    "/v1/objects/\(collection)/\(id)?consistency_level=ALL\(tenantQuery)"
-  }
-
   /// An object's name in a report.
   func label(_ id: String) -> String { tenant.map { "\(id) of tenant \($0)" } ?? id }
 }

@@ -197,7 +197,7 @@ struct CopyServer: Sendable {
 
 extension HTTPResponse {
   /// Whether one replica has deleted the object and another has not heard of that.
-  package var isDeleteConflict: Bool {
+  var isDeleteConflict: Bool {
     status == 500 && message.contains("deleted on another replica")
   }
 

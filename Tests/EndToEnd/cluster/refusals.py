@@ -423,14 +423,38 @@ def conflicts_on_a_terminal() -> None:
     keyboard, terminal = os.openpty()
     for descriptor in keyboard, terminal:
         cleanup.callback(os.close, descriptor)
-    for typed in b"\n", b"yes\n", b"\x04", b"majority\n":
+    for typed in b"\n\x04", b"yes\nskip\n", b"\x04", b"yes\nmajority\n":
         assert cluster.titles() == ["kept"]
         os.write(keyboard, typed)
         cluster.stack.output = ""
         status = cluster.stack.run("logtriage cluster fill --read --yes", stdin=terminal)
-        assert 'Type "majority"' in cluster.stack.output, cluster.stack.output
-        assert (status == 0) == (typed == b"majority\n"), cluster.stack.output
+        assert "1 object held by node2 and deleted on node1, node3" in cluster.stack.output, cluster.stack.output
+        assert 'Type "keep"' in cluster.stack.output, cluster.stack.output
+        assert (status == 0) == typed.endswith(b"majority\n"), cluster.stack.output
     assert cluster.titles() == []
+
+
+@case
+def closed_data_port() -> None:
+    cluster = Cluster(deleted=["node1", "node3"], closed_data_ports=["node3"])
+    cluster.refuses("replicas-silent", "fill --read --yes --conflicts majority")
+    assert "of node3" in cluster.message and not cluster.stack.changes
+    cluster.stack.closed_data_ports = []
+    cluster.again()
+    assert cluster.titles() == []
+
+
+@case
+def start_after_missed_deletes() -> None:
+    """The strategy changes before the stopped node starts, and returns when its conflicts are resolved."""
+    cluster = Cluster(deleted=["node1", "node3"], down=["node2"])
+    cluster.stack.cluster.schema["Article"]["replicationConfig"]["deletionStrategy"] = "TimeBasedResolution"
+    cluster.shell("logtriage cluster up", 1)
+    assert not cluster.stack.changes
+    cluster.run("up --yes")
+    assert "NoAutomatedResolution" in cluster.stack.changes[0] and cluster.stack.changes[1].startswith("up")
+    cluster.shell(cluster.refuses("missed-deletes", "fill --yes")[0])
+    assert cluster.titles() == [] and "TimeBasedResolution" in cluster.stack.changes[3], cluster.stack.changes
 
 
 @case
@@ -443,7 +467,10 @@ def missed_deletes() -> None:
     output = cluster.shell(accept)
     assert cluster.titles() == []
     assert {path.stat().st_mode & 0o777 for path in cluster.stack.home.glob("*-conflicts-*/*.jsonl")} == {0o600}
-    cluster.shell(re.findall(r"cat .*done", output)[0])
+    restore = re.findall(r"`([^`]*--restore[^`]*)`", output)[0]
+    cluster.shell(restore.replace(" --yes", ""), 1)
+    assert cluster.titles() == []
+    cluster.shell(restore)
     assert cluster.titles() == ["kept"]
     assert "verified" in cluster.run("verify")
 

@@ -10,6 +10,7 @@ With LAB_VOTERS, a node is ready only while a majority of these runs.
 A node lists the users and roles of its leader, and checks keys against its own.
 Counts are too high, differently on each node, and a filter lists an outdated version too, as after updates and deletes.
 A read above ONE repairs replicas by the collection's deletionStrategy, and a batch delete has no time.
+The data port tells which ids a replica holds, has deleted, or never had.
 The answers for a gap after a kill, for queues, for RBAC and for a conflict with a delete are those of 1.32.5.
 """
 import http.server, json, math, os, pathlib, re, secrets, signal, socket, threading, time, urllib.error, urllib.parse, urllib.request, zlib
@@ -240,6 +241,11 @@ def fill(name, only=None):
                 if own.get(id) != best[id]: ask(node, "propagate", name, shard, best[id])
 
 
+def digests(name, shard, ids):
+    own = read(name, shard)
+    return [{"ID": id, "Version": 0, "UpdateTime": own.get(id, {}).get("lastUpdateTimeUnix", 0), "Err": "", "Deleted": "deleted" in own.get(id, {})} for id in ids]
+
+
 def dead_entries(name, prefix):
     """Up to 70 % of all ids that were ever written."""
     ids = [id for shard, holders in shards(name).items() for id in ask(NAME if NAME in holders else holders[0], "read", name, shard) if id.startswith(prefix)]
@@ -296,6 +302,7 @@ def own_info(user):
 
 def respond(method, path, query, body, authorization):
     if path[0] == "internal": return INTERNAL[path[1]](*body)
+    if path[:2] == ["replicas", "indices"]: return digests(path[2], path[4], body)
     if path == ["debug", "index", "rebuild", "vector"]: return rebuild(query["collection"], query["shard"])
     path = path[1:]
     if path == [".well-known", "live"]: return {}
@@ -378,4 +385,5 @@ server = Server(("", 8080), Handler)
 if not IS_ALONE: threading.Thread(target=join, daemon=True).start()
 if IS_ASYNC: threading.Thread(target=work_off_queues, daemon=True).start()
 if ENV.get("GO_PROFILING_DISABLE") != "true": threading.Thread(target=Server(("127.0.0.1", int(ENV.get("GO_PROFILING_PORT", 6060))), Handler).serve_forever, daemon=True).start()
+threading.Thread(target=Server(("", 7947), Handler).serve_forever, daemon=True).start()
 server.serve_forever()

@@ -63,6 +63,7 @@ class Stack:
     taken = ()                  # services whose port another program has
     silent = ()                 # services that run, and do not answer
     deleted = ()                # services that have deleted the objects of Article, which the others still hold
+    closed_data_ports = ()      # services that do not tell what they have deleted
     enlarged = False            # whether a full tmpfs gets room
     emptied = False             # whether the volumes start empty
     room, factor, fails, content = 9000, 3, None, "objects"
@@ -225,7 +226,7 @@ class Stack:
         if verb == "logs" and "--since" in options: return {"out": "attempting to join\n" * self.joining}
         if verb == "logs": return {"out": "".join(line for name in rest for path in self.home.glob(f"logs/{name}.log") for line in path.open() if re.search("no space|of index", line))}
         if verb == "ps" and self.plain: return {"out": "".join(f"{name}\n" for name in self.containers if name not in self.stopped and re.search(options["--filter"][0].removeprefix("name="), f"/{name}"))}
-        if verb == "container" and self.plain: return {"out": json.dumps([self.containers[name] | self.state(name) for name in rest[1:]])}
+        if verb == "container" and self.plain: return {"out": json.dumps([self.with_data_port(self.containers[name] | self.state(name)) for name in rest[1:]])}
         if verb == "ps" and "--filter" in options: return {"out": "".join(name for name in [*self.open, "volume=shop_weaviate-data-1"] if options["--filter"][0].endswith(name))}
         if verb == "ps" and "--format" in options: return {"out": "".join(f"{name} {own['image']}\n" for name, own in self.config().items())}
         if verb == "ps": return {"out": "".join(f"{name}\n" for name in rest if "--all" in options or name not in self.stopped)}
@@ -234,7 +235,7 @@ class Stack:
         if verb == "volume": return {"out": "".join(f"shop_weaviate-data-{n}\n" for n in (1, 2, 3))}
         if verb == "inspect": return {"out": "shop\n"}
         if verb == "container" and rest[1] in self.open: return {"out": json.dumps([{**self.state(rest[1]), "NetworkSettings": {"Ports": {"8080/tcp": [{"HostIp": "127.0.0.1", "HostPort": str(self.open[rest[1]][1])}]}}}])}
-        if verb == "container": return {"out": json.dumps([{**self.state(rest[1]), "Config": {"Image": self.image, "Hostname": rest[1], "Env": [f"PERSISTENCE_DATA_PATH={DATA}"]}, "Mounts": self.mounts.get(rest[1], []) + [{"Destination": "/data", "Source": "/mount"}]}])}
+        if verb == "container": return {"out": json.dumps([{**self.with_data_port(self.state(rest[1])), "Config": {"Image": self.image, "Hostname": rest[1], "Env": [f"PERSISTENCE_DATA_PATH={DATA}"]}, "Mounts": self.mounts.get(rest[1], []) + [{"Destination": "/data", "Source": "/mount"}]}])}
         if verb == "system": self.make_room()
         if verb in ("debug", "sudo"): self.note(verb, *rest); self.counts = {}
         if verb == "cp" and rest[-1] == "-": return {"run": ["tar", "-C", str(self.home), "-cf", "-", "ps.txt"], "env": {}}
@@ -306,6 +307,13 @@ class Stack:
         ports = {f"{port['target']}/tcp": [{"HostPort": port["published"]}] for port in self.config().get(service, {}).get("ports", [])}
         return {"Id": service, "State": {"Running": service not in self.stopped}, "HostConfig": {"PortBindings": ports}}
 
+    def with_data_port(self, container):
+        """A node answers the requests for its data port on the port of its API."""
+        network = container.get("NetworkSettings", {})
+        ports = [entry.split("=")[1] for entry in container.get("Config", {}).get("Env", []) if entry.startswith("CLUSTER_DATA_BIND_PORT=")] or [7947]
+        bindings = {f"{port}/tcp": [{"HostIp": "127.0.0.1", "HostPort": str(self.ports.get(container["Id"], 0))}] for port in ports}
+        return container | {"NetworkSettings": network | {"Ports": (network.get("Ports") or {}) | bindings}}
+
     def serve(self, port, service):
         stack = self
 
@@ -337,6 +345,7 @@ class Stack:
         store, who = (self.stores[owner], f"old {owner}") if owner else (self.cluster, service)
         names = [config[owner]["environment"]["CLUSTER_HOSTNAME"]] if owner else [own["environment"].get("CLUSTER_HOSTNAME", name) for name, own in config.items()]
         if path.startswith(".well-known"): return (503 if service in self.alone and not owner and path.endswith("ready") else 200), {}
+        if path.endswith("/_digest"): return (500, {}) if service in self.closed_data_ports else (200, self.digests(service, path.split("/")[3], path.split("/")[5], json.loads(body)))
         if service in self.keys and authorization != f"Bearer {self.keys[service]}": return 401, {"code": 401, "message": "unauthorized: invalid api key"}
         if path == "cluster/statistics" and not self.has_gossip: return 200, {"statistics": []}
         if path == "cluster/statistics": return 200, {"statistics": [{"name": name, "status": "HEALTHY", "raft": {"state": "Follower"}, "leaderAddress": f"{owner or self.leader_host}:8300", "leaderId": name if self.split or self.was_split and not self.changes else names[-1]} for name in names]}
@@ -374,6 +383,11 @@ class Stack:
         parts = path.split("/")
         if parts[0] == "objects" and self.deleted and query.get("consistency_level") != "ONE": return 500, {"error": [{"message": "conflict: object has been deleted on another replica"}]}
         return (200, store.shown(*parts[1:])) if parts[0] == "objects" and parts[2] in store.objects.get(parts[1], {}) else (404, {})
+
+    def digests(self, service, name, shard, ids):
+        """All objects are in shard a, and a delete has no time."""
+        held = self.ids(self.cluster, service, name) if shard == "a" else []
+        return [{"ID": id, "Version": 0, "UpdateTime": self.cluster.shown(name, id)["lastUpdateTimeUnix"] if id in held else 0, "Err": "", "Deleted": shard == "a" and service in self.deleted} for id in ids]
 
     def shards(self, owner, node, name):
         """A temporary node serves the folders that it has."""

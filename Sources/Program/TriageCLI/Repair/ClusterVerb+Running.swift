@@ -40,6 +40,11 @@ extension ClusterVerb {
     case .restart: try repair.rollingRestart()
     case .rejoin: try repair.rejoin(nodes())
     case .readdress: try repair.readdress(isCertain: words.has("--now"))
+    case .fill where words["--restore"] != nil:
+      guard !words.has("--read"), words["--conflicts"] == nil else {
+        throw UsageError("--restore cannot be combined with --read or --conflicts")
+      }
+      try repair.restoreObjects(from: words.required("--restore"))
     case .fill:
       try words.has("--read") ? repair.readRepair() : repair.fill()
       try repair.finishFill()

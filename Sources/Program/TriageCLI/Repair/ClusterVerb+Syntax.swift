@@ -37,6 +37,9 @@ extension ClusterVerb {
         OptionSyntax(
           name: "--conflicts", value: .choice("CHOICE", ConflictChoice.allCases.map(\.rawValue)),
           summary: "what to do with objects that only some replicas have deleted (default: ask)"),
+        OptionSyntax(
+          name: "--restore", value: .text("PATH"),
+          summary: "only write the objects that were saved in this folder or file again"),
         .confirmation,
       ]
     case .load:

@@ -1,3 +1,4 @@
+import Essentials
 import Platform
 
 /// One request and its response, over one non-blocking socket.
@@ -42,6 +43,9 @@ struct HTTPExchange {
       "Connection: close",
     ]
     if let bearer = request.bearer { lines.append("Authorization: Bearer \(bearer)") }
+    if let credentials = request.basicCredentials {
+      lines.append("Authorization: Basic \(Data(credentials.utf8).base64EncodedString())")
+    }
     lines += request.headers
     let body = request.body.map { Array($0.utf8) }
     if let body {

@@ -14,6 +14,8 @@ package struct HTTPRequest: Equatable, Sendable {
   package var headers: [String]
   /// What follows `Authorization: Bearer `; never part of a program's arguments.
   package var bearer: String?
+  /// `USER:PASSWORD` for basic authentication, which only `http` addresses get.
+  package var basicCredentials: String?
   /// A JSON text; nil for none.
   package var body: String?
   /// The timeout in seconds.

@@ -8,12 +8,18 @@ import Weaviate
 extension ClusterRepair {
   /// Sends a request with each key that the node may take, and last without one.
   ///
-  /// With `isOptional`, a forbidden endpoint is returned like any other failure.
+  /// With `isOptional`, a forbidden endpoint is returned like any other failure. A read above
+  /// consistency ONE needs a `permit`.
   func send(
     _ node: RepairNode, _ path: String, _ method: HTTPRequest.Method = .get, body: String? = nil,
-    headers: [String] = [], isOptional: Bool = false
+    headers: [String] = [], isOptional: Bool = false, permit: RepairingReader.Permit? = nil
   ) throws -> HTTPResponse {
     guard !host.isInterrupted else { throw RepairError.interrupted }
+    guard permit != nil || !RepairingReader.isRepairing(method, path, body: body) else {
+      throw RepairError.failed(
+        "\(path) was not sent, because it could change replicas",
+        next: "Report this as a bug in logtriage")
+    }
     var request = HTTPRequest(
       method, try base(of: node) + path, headers: headers, body: body, timeout: 60)
     var denial: HTTPResponse?
@@ -84,12 +90,20 @@ extension ClusterRepair {
     _ node: RepairNode, _ path: String, _ method: HTTPRequest.Method = .get,
     isExpected: (HTTPResponse) -> Bool
   ) throws -> HTTPResponse {
+    try retry(
+      "\(node.service) answers \(method.rawValue) \(path)", { try send(node, path, method) },
+      until: isExpected)
+  }
+
+  /// The same for any request; the failure begins with `subject`.
+  func retry(
+    _ subject: String, _ request: () throws -> HTTPResponse,
+    until isExpected: (HTTPResponse) -> Bool
+  ) throws -> HTTPResponse {
     var response = HTTPResponse(status: 0)
     let problem: String? = try poll(for: 30) {
-      response = try send(node, path, method)
-      guard !isExpected(response) else { return nil }
-      return
-        "\(node.service) answers \(method.rawValue) \(path) with \(response.status): \(response.message)"
+      response = try request()
+      return isExpected(response) ? nil : "\(subject) with \(response.status): \(response.message)"
     }
     if let problem { throw RepairError.unexpected(problem) }
     return response
@@ -140,7 +154,7 @@ extension ClusterRepair {
   }
 
   /// The option, after a space, with which a printed `curl` command sends the key; empty without one.
-  var curlKeyOption: String {
+  private var curlKeyOption: String {
     options.keys(nodes[0]).isEmpty ? "" : #" -H "Authorization: Bearer $WEAVIATE_API_KEY""#
   }
 

@@ -203,6 +203,7 @@ extension ClusterRepair {
     try requireDataSurvives(.stop, of: [node])
     try requireDataSurvives(.recreation, of: [node])
     try confirm("replace the raft folder of \(node.service) by that of \(source.service)")
+    try protectFromMissedDeletes(starting: [node])
     try run {
       try stop([node])
       try transfer(["raft"], from: source, at: source.dataPath) { file in

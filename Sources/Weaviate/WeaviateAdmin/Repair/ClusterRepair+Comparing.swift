@@ -85,8 +85,10 @@ extension ClusterRepair {
     }
   }
 
-  /// Whether a node can open all shards of a partition, which a count needs.
+  /// Whether a node can open all shards of a partition, which a count or a listing needs.
   func isOpen(_ partition: CopyPartition, on node: RepairNode) throws -> Bool {
-    try upperBound(of: partition, on: node) != nil
+    try node.isOn("DISABLE_GRAPHQL")
+      ? send(node, partition.pagePath(after: "", limit: 1)).status == 200
+      : upperBound(of: partition, on: node) != nil
   }
 }

@@ -106,6 +106,8 @@ extension ClusterRepair {
     (journal.clients, journal.switchedOn) = (earlier.clients, earlier.switchedOn)
     (journal.notedLosses, journal.doubtfulLosses) = (earlier.notedLosses, earlier.doubtfulLosses)
     journal.deletionStrategies = earlier.deletionStrategies
+    journal.uncheckedTenants = earlier.uncheckedTenants
+    journal.rewrittenFolder = earlier.rewrittenFolder
     if earlier.isOpen { journal.left = earlier.left }
     journal.leave(leaving)
     // Nodes that an open repair has emptied no longer list their users.

@@ -14,8 +14,9 @@ extension ClusterRepair {
     let journal: RepairJournal = try journal()
     let emptied: [String] = journal.isOpen ? journal.aside : []
     if nodes.contains(where: { $0.isOn("ASYNC_REPLICATION_DISABLED") }) {
-      try settleMissedDeletes(in: replicated) { _ in emptied }
-      return try readAtAll(replicated.flatMap { try partitions(of: $0, on: node) })
+      let cleared = try settleMissedDeletes(in: replicated) { _ in emptied }
+      let all: [CopyPartition] = try replicated.flatMap { try partitions(of: $0, on: node) }
+      return try readAtAll(all, of: replicated, cleared)
     }
     let off = replicated.filter { !$0.isAsync && (try? areAlike($0)) != true }.map(\.name)
     if !off.isEmpty {
@@ -23,25 +24,24 @@ extension ClusterRepair {
         "enable async replication (background sync), and leave it on, in \(off.joined(separator: ", "))"
       )
     }
+    let others: [CollectionSchema] = replicated.filter { collection in
+      !off.contains(collection.name)
+        && (collection.isAsync || journal.deletionStrategies[collection.name] != nil)
+    }
     let mayDiffer: [CollectionSchema] =
-      try replicated.filter { off.contains($0.name) } + checkable(replicated.filter(\.isAsync))
-    try settleMissedDeletes(in: mayDiffer) { _ in emptied }
+      try replicated.filter { off.contains($0.name) } + checkable(others)
+    let cleared = try settleMissedDeletes(in: mayDiffer) { _ in emptied }
     guard !off.isEmpty else {
       return host.log("the replicas match, or async replication is already syncing them")
     }
-    try warnOfInactiveTenants(in: replicated.filter { off.contains($0.name) }, asking: node)
     for name in off {
-      // The text is sent back as it came, since a parser would round large numbers.
-      let response = try send(node, "/v1/schema/\(name)")
-      let before = String(decoding: response.body, as: UTF8.self)
+      if !cleared.contains(name) { try requireManualStrategy(in: name) }
+      let before: String = try settingsText(of: name, on: node)
       let after = before.replacing(#""asyncEnabled":false"#, with: #""asyncEnabled":true"#)
-      guard response.status == 200 else {
-        throw RepairError.unexpected("\(node.service) does not return the settings of \(name)")
-      }
       if after == before {
         // Servers before 1.26 have no such setting.
-        try readAtAll(
-          replicated.filter { $0.name == name }.flatMap { try partitions(of: $0, on: node) })
+        let own: [CollectionSchema] = replicated.filter { $0.name == name }
+        try readAtAll(own.flatMap { try partitions(of: $0, on: node) }, of: own, cleared)
       } else {
         try record { $0.switchedOn = Set($0.switchedOn + [name]).sorted() }
         try require(node, "/v1/schema/\(name)", .put, body: after)
@@ -49,9 +49,21 @@ extension ClusterRepair {
     }
   }
 
-  /// Returns the collections with async replication, or none until the nodes work together.
+  /// Fails if async replication would decide the conflicts of a collection that was not checked.
+  private func requireManualStrategy(in name: String) throws {
+    guard DeletionStrategy.isAutomatic(try journal().deletionStrategies[name]),
+      try appliesStrategyAtOnce() != true
+    else { return }
+    throw refusal(
+      .replicasSilent,
+      "\(name) cannot be checked for missed deletes, and these nodes may ignore a changed "
+        + "deletionStrategy",
+      next: "Run `logtriage` to see why a node cannot list its objects, and then {command} again")
+  }
+
+  /// Returns the collections that need no async replication from `fill`; none if the nodes are apart.
   ///
-  /// The server fills them anyway, so they must not hold up the steps that bring the nodes back.
+  /// Their check must not hold up the steps that bring the nodes back.
   private func checkable(_ selfFilling: [CollectionSchema]) throws -> [CollectionSchema] {
     guard !selfFilling.isEmpty else { return [] }
     let problem: String? = try poll(for: options.isConfirmed ? 60 : 0) {
@@ -66,16 +78,6 @@ extension ClusterRepair {
   private func isWorkingCluster() throws -> Bool {
     try nodes.allSatisfy { try isReady($0) } && leaders(of: nodes).count < 2
       && !areAddressesSwapped()
-  }
-
-  private func warnOfInactiveTenants(in filled: [CollectionSchema], asking node: RepairNode) throws
-  {
-    for collection in filled where DeletionStrategy.isAutomatic(collection.deletionStrategy) {
-      guard try tenants(of: collection, on: node).inactive > 0 else { continue }
-      host.log(
-        "warning: the inactive tenants of \(collection.name) were not checked for missed deletes; "
-          + "async replication can bring their deleted objects back once they are active")
-    }
   }
 
   /// The objects that replicas lack, if any; partitions that lack none join `filled`.
@@ -142,67 +144,36 @@ extension ClusterRepair {
     let all = try collections(on: nodes[0]).filter { $0.factor > 1 }
     let partitions = try all.flatMap { try self.partitions(of: $0, on: nodes[0]) }
     let unequal = try partitions.filter(replicasDiffer)
-    let names = Set(unequal.map(\.collection))
-    try settleMissedDeletes(in: all.filter { names.contains($0.name) }) { name in
+    let names = Set(unequal.map(\.collection)).union(try journal().deletionStrategies.keys)
+    let cleared = try settleMissedDeletes(in: all.filter { names.contains($0.name) }) { name in
       emptied[name] ?? []
     }
-    try readAtAll(unequal)
+    try readAtAll(unequal, of: all, cleared)
     try restoreVectors(in: all)
   }
 
-  /// Reads every object at consistency ALL; missed deletes must be settled first.
-  private func readAtAll(_ partitions: [CopyPartition]) throws {
+  /// Brings the replicas of these partitions to the newest version of each object.
+  private func readAtAll(
+    _ partitions: [CopyPartition], of collections: [CollectionSchema], _ cleared: ClearedCollections
+  ) throws {
     guard !partitions.isEmpty else { return host.log("no replica has to be read") }
     let names = Set(partitions.map(\.collection)).sorted().joined(separator: ", ")
-    try confirm("read \(names) at consistency ALL through each node, which repairs replicas")
-    for partition in partitions {
-      for node in nodes where !node.isOn("DISABLE_GRAPHQL") {
-        try readPages(of: partition, through: node)
+    let reader = RepairingReader(
+      self, try confirm("read \(names) at consistency ALL, which repairs replicas"))
+    for collection in collections {
+      let inquiry = ReplicaInquiry(collection, with: self)
+      for partition in partitions where partition.collection == collection.name {
+        if let cleared = cleared[partition] { try reader.copyPages(of: cleared, inquiry) }
+        try inquiry.forEachDifference(in: partition) { states in
+          guard try !reader.copyUnlessDeleted(states, in: partition), states.isConflict else {
+            return
+          }
+          throw RepairError.failed(
+            "a replica of \(partition.displayName) has missed a delete",
+            next: "Run `\(command("fill --read --yes"))`")
+        }
       }
-      try compare(partition, on: nodes) { difference in
-        guard try readAtAll(difference, in: partition).isDeleteConflict else { return }
-        throw RepairError.failed(
-          "a replica of \(partition.displayName) has missed a delete",
-          next: "Run `\(command("fill --read --yes"))`")
-      }
     }
-  }
-
-  /// Reads all objects of one node with GraphQL, which copies them to the other replicas.
-  private func readPages(of partition: CopyPartition, through node: RepairNode) throws {
-    var after = ""
-    var total = 0
-    while case let page = try ids(of: partition, after: after, on: node), let last = page.last {
-      guard last > after, ReplicaDifference.isID(last) else {
-        throw RepairError.unexpected("\(node.service) lists \(partition.displayName) out of order")
-      }
-      after = last
-      total += page.count
-      if total % 20_000 == 0 { host.log("\(partition.displayName): \(total) objects so far") }
-    }
-    host.log("\(partition.displayName): read \(total) objects through \(node.service)")
-  }
-
-  private func ids(of partition: CopyPartition, after: String, on node: RepairNode) throws
-    -> [String]
-  {
-    let limit: Int = min(1000, maxResults)
-    let page =
-      #"\#(partition.tenantArgument)consistencyLevel:ALL,limit:\#(limit),after:"\#(after)""#
-    let body = HTTPRequest.graphQLBody("{Get{\(partition.collection)(\(page)){_additional{id}}}}")
-    // A slow replica delays the answer, and keeps what it has got meanwhile.
-    var answer = HTTPResponse(status: 0)
-    _ = try poll {
-      answer = try send(node, "/v1/graphql", .post, body: body)
-      return answer.failure == .timedOut ? "\(node.service) is slow to respond" : nil
-    }
-    let response: JSONValue = JSONValue(answer.body) ?? .null
-    guard let rows = response["data"]?["Get"]?[partition.collection], rows.isArray else {
-      let reason = response["errors"]?.elements.first?["message"]?.string ?? answer.message
-      throw RepairError.unexpected(
-        "\(node.service) cannot read \(partition.displayName): \(reason)")
-    }
-    return rows.elements.compactMap { $0["_additional"]?["id"]?.string }
   }
 
   // MARK: Read-only shards

@@ -57,6 +57,7 @@ extension ClusterRepair {
       replicas.map { "the replica \($0.shard) of \($0.node.service)" }
       + lastCopies.map { "\($0.path) of \($0.node.service), whose objects are lost," }
     try confirm("move \(plan.joined(separator: " and ")) into the folder named damaged")
+    try protectFromMissedDeletes(starting: damaged)
     for node in damaged {
       let own = replicas.filter { $0.node == node }
       let folders = Set(own.map { movesCollection && damaged.count == 1 ? $0.folder : $0.shard })
@@ -111,6 +112,7 @@ extension ClusterRepair {
   func whileStopped(_ node: RepairNode, renews: Bool = false, _ work: () throws -> Void) throws {
     try requireDataSurvives(.stop, of: [node])
     if renews { try requireDataSurvives(.recreation, of: serversStarted(with: [node])) }
+    try protectFromMissedDeletes(starting: [node])
     try run {
       try stop([node])
       try work()
@@ -132,6 +134,7 @@ extension ClusterRepair {
   /// Renames the files with property lengths that are empty or cut off; a node makes them anew.
   package func repairLengths(on damaged: [RepairNode]) throws {
     try confirm("rename the damaged proplengths files of \(damaged.list)")
+    try protectFromMissedDeletes(starting: damaged)
     for node in damaged {
       let renamed = try script(Self.renameLengths, on: node)
       host.log("renamed \(renamed.count) files on \(node.service)")

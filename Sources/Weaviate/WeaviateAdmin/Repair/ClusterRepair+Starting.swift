@@ -58,6 +58,7 @@ extension ClusterRepair {
     try requireDataSurvives(.recreation, of: part?.renewed ?? allServers)
     let change: String = part?.renewed == [] ? "" : "apply the compose file, and "
     try confirm("\(change)start the nodes with their old addresses")
+    try protectFromMissedDeletes(starting: nodes)
     if let part {
       let stopped = try nodes.filter {
         try !(part.renewed + part.restarted).contains($0)
@@ -159,6 +160,7 @@ extension ClusterRepair {
     try requireRestartable(nodes)
     try requireDataSurvives(.recreation, of: nodes)
     try confirm("apply the compose file to \(nodes.list), one at a time")
+    try protectFromMissedDeletes(starting: nodes)
     for node in nodes {
       try up([node], alone: true)
       try wait(for: [node])
@@ -198,6 +200,7 @@ extension ClusterRepair {
     }
     try requireRestartable(nodes)
     try confirm("stop \(nodes.list), and start them with new IP addresses")
+    try protectFromMissedDeletes(starting: nodes)
     var isStarted = false
     let highest = addresses(of: nodes).last
     try run {

@@ -26,6 +26,7 @@ extension ClusterRepair {
     let wholeness = try waitUntilWhole(&check)
     // The replicas agree, so no strategy can bring a deleted object back.
     try restoreDeletionStrategies()
+    try requireNoUnfinishedRewrite()
     try requireSamples(of: journal)
     try updateVanished()
     if journal.isOpen { try requireSettled(asking: nodes[0]) }

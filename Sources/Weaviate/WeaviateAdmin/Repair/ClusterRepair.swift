@@ -102,11 +102,18 @@ package struct ClusterRepair: Sendable {
     return node
   }
 
+  /// Shows that the user has confirmed a plan; only `confirm` can make one.
+  struct Consent {
+    fileprivate init() {}
+  }
+
   /// Prints the plan; without confirmation the command ends here.
-  func confirm(_ plan: String) throws {
+  @discardableResult
+  func confirm(_ plan: String) throws -> Consent {
     guard options.isConfirmed else { throw RepairError.notConfirmed(plan) }
     memory.isConfirmed.store(true, ordering: .relaxed)
     host.log("going to \(plan)")
+    return Consent()
   }
 
   /// Whether the command may have changed something.

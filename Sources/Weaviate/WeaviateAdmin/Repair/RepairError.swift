@@ -87,6 +87,7 @@ package enum Refusal: String, Sendable {
   case countsDiffer = "counts-differ"
   case replicasDiffer = "replicas-differ"
   case missedDeletes = "missed-deletes"
+  case replicasSilent = "replicas-silent"
   case noRepairInPlace = "no-repair-in-place"
   case rebuildDisabled = "rebuild-disabled"
   case diskFull = "disk-full"

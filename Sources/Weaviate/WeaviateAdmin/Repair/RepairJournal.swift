@@ -31,6 +31,10 @@ package struct RepairJournal: Equatable, Sendable {
   var alreadyOnVolume: [String] = []
   /// By collection, the deletion strategy that the repair has changed and has to restore.
   var deletionStrategies: [String: String] = [:]
+  /// By collection, the inactive tenants that must be checked before its strategy is restored.
+  var uncheckedTenants: [String: [String]] = [:]
+  /// The folder with the copies of kept objects, while these are written without their references.
+  var rewrittenFolder: String?
   /// What the steps of the repair found lost, or maybe lost, each as a sentence.
   var notedLosses: [String] = []
   /// The collections whose objects are back without their settings, each as a sentence.
@@ -114,10 +118,19 @@ package struct RepairJournal: Equatable, Sendable {
   package var deletionStrategyNote: String? {
     guard !deletionStrategies.isEmpty else { return nil }
     let originals: [String] = deletionStrategies.sorted(by: <).map { name, strategy in
-      "\(name) (originally \(strategy))"
+      let tenants: [String] = uncheckedTenants[name] ?? []
+      let first: String =
+        tenants.isEmpty ? "" : "; first activate the tenants \(tenants.listed(max: 3))"
+      return "\(name) (originally \(strategy)\(first))"
     }
     return "a repair has changed the deletionStrategy of \(originals.listed(max: 5)); "
       + "`logtriage cluster fill --read --yes` resolves missed deletes, and then restores it"
+  }
+
+  /// Whether a check for missed deletes has left something to restore, or clients to start.
+  var hasUnfinishedCheck: Bool {
+    !deletionStrategies.isEmpty || rewrittenFolder != nil
+      || !clients.isEmpty && !isOpen && rebuilding.isEmpty && !awaitsAccess
   }
 
   /// The objects that are only taken for deleted, and their way back; nil without any.
@@ -178,6 +191,8 @@ package struct RepairJournal: Equatable, Sendable {
       "generation": number(generation), "guessedSettings": list(guessedSettings),
       "revision": number(revision), "alreadyOnVolume": list(alreadyOnVolume),
       "deletionStrategies": .object(deletionStrategies.mapValues(JSONValue.string)),
+      "uncheckedTenants": .object(uncheckedTenants.mapValues(list)),
+      "rewrittenFolder": rewrittenFolder.map(JSONValue.string) ?? .null,
       "access": .object(inventory.access.mapValues(\.json)),
     ]
     return JSONValue.object(members.merging(vanished.members) { $1 }).line + "\n"
@@ -213,6 +228,10 @@ extension RepairJournal {
     alreadyOnVolume = list("alreadyOnVolume")
     deletionStrategies = (value["deletionStrategies"]?.members ?? [:]).compactMapValues(\.string)
       .filter { name, strategy in NodeQuery.isPlain(name + strategy) }
+    uncheckedTenants = (value["uncheckedTenants"]?.members ?? [:]).mapValues { tenants in
+      tenants.elements.compactMap(\.string).filter(TenantList.isPlain)
+    }
+    rewrittenFolder = value["rewrittenFolder"]?.string
     hasNewKeys = value["renewsClients"]?.bool ?? false
     vanished = VanishedObjects(journal: value)
     generation = min(value["generation"]?.integer ?? 1, 1 << 50)

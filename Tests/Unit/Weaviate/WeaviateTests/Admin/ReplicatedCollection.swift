@@ -1,161 +1,158 @@
-import JSON
 import TestSupport
 
-@testable import Weaviate
-
-/// One collection on three nodes, which resolves deletes as Weaviate 1.32.5 and 1.39.0 do.
+/// One collection on three nodes, which resolves deletes as real servers of four releases did.
 struct ReplicatedCollection {
+  enum Release: String, CaseIterable {
+    case v27 = "1.27.27"
+    case v32 = "1.32.5"
+    case v36 = "1.36.21"
+    case v39 = "1.39.0"
+
+    /// Whether a node applies the strategy of its start, whatever its schema shows.
+    var ignoresNewStrategy: Bool { self == .v27 }
+    /// Whether a page at ALL through a node without the shard repairs without vectors.
+    var erasesVectorsInPages: Bool { self == .v36 }
+    /// Whether a replica keeps its old time when it gets the content that it has.
+    var skipsUnchangedWrites: Bool { self != .v39 }
+    /// Whether a node that is asked about a shard which it lacks makes an empty one.
+    var createsAskedShard: Bool { self == .v27 || self == .v32 }
+  }
+
+  struct Content: Equatable {
+    var value: Int
+    /// The first number of each of its vectors; nil without vectors.
+    var vector: Int?
+    var references: [Int] = []
+    /// A `blobHash`; each write hashes it again.
+    var hash: Int?
+  }
+
   enum Entry: Equatable {
-    case object(time: Int)
+    case object(time: Int, Content)
     /// A REST batch delete has no time.
     case deleted(time: Int?)
 
-    var version: Int? { if case .object(let time) = self { time } else { nil } }
-    var time: Int { if case .deleted(let time) = self { time ?? 0 } else { version ?? 0 } }
+    var content: Content? { if case .object(_, let content) = self { content } else { nil } }
+
+    var time: Int {
+      switch self {
+      case .object(let time, _): time
+      case .deleted(let time): time ?? 0
+      }
+    }
   }
 
   enum Change: CaseIterable { case write, delete, batchDelete }
 
+  static let manual: String = "NoAutomatedResolution"
+  static let timeBased: String = "TimeBasedResolution"
+  static let strategies: [String] = [timeBased, manual, "DeleteOnConflict"]
+
+  var release: Release = .v32
   var factor: Int = 3
-  var strategy: String = "TimeBasedResolution"
+  var strategy: String = timeBased
   var isAsync: Bool = false
   var hasGraphQL: Bool = true
-  /// With tenants, `a` has the objects, and `b` is inactive.
+  var hasNamedVectors: Bool = false
+  var hasHashes: Bool = false
+  /// With tenants, `a` has the objects, and `b` has none.
   var hasTenants: Bool = false
+  var isSecondTenantActive: Bool = false
   var maxResults: Int = 10_000
   var random = SeededGenerator(seed: 1)
   var replicas: [[Int: Entry]] = [[:], [:], [:]]
-  /// The version of each object that clients expect to exist.
-  var acknowledged: [Int: Int] = [:]
+  /// The content of each object that clients expect to exist.
+  var acknowledged: [Int: Content] = [:]
   var clock: Int = 0
+  /// The strategy before each change; the nodes started with the first.
+  var earlierStrategies: [String] = []
+  /// The requests that a repair must never send, even where they happen to do no harm.
+  var misuses: [String] = []
 
-  private static let conflict: String =
-    "repo: object by id: search index article: cannot achieve consistency level ALL: read repair "
-    + "error: conflict: object has been deleted on another replica"
-
-  /// Whether each replica holds exactly the acknowledged objects of its shards.
+  /// Whether each replica holds exactly the acknowledged properties and vectors of its shards.
   var isCorrect: Bool {
     replicas.indices.allSatisfy { node in
-      let own: [Int: Int] = acknowledged.filter { holders(of: $0.key).contains(node) }
-      return replicas[node].compactMapValues(\.version) == own
+      let own: [Int: Content] = acknowledged.filter { holders(of: $0.key).contains(node) }
+      return replicas[node].compactMapValues(\.content) == own
     }
   }
 
-  private func holders(of id: Int) -> [Int] { (0..<factor).map { (id + $0) % 3 } }
+  var appliedStrategy: String {
+    release.ignoresNewStrategy ? earlierStrategies.first ?? strategy : strategy
+  }
+
+  var shardNames: [String] { hasTenants ? ["a"] : ["a", "b", "c"] }
+
+  func shard(of id: Int) -> Int { id % shardNames.count }
+
+  func holders(of id: Int) -> [Int] { (0..<factor).map { (shard(of: id) + $0) % 3 } }
+
+  func shards(on node: Int) -> [String] {
+    shardNames.indices.filter { holders(of: $0).contains(node) }.map { shardNames[$0] }
+  }
 
   /// Applies a client's request to all replicas but those of an absent node; ids have three digits.
-  mutating func apply(_ change: Change, to ids: some Sequence<Int>, without absent: Int? = nil) {
+  mutating func apply(
+    _ change: Change, to ids: some Sequence<Int>, without absent: Int? = nil,
+    references: [Int] = []
+  ) {
     for id in ids {
       clock += 1
+      let content = Content(
+        value: clock, vector: clock, references: references, hash: hasHashes ? clock : nil)
       let entry: Entry =
-        change == .write ? .object(time: clock) : .deleted(time: change == .delete ? clock : nil)
-      acknowledged[id] = entry.version
+        change == .write
+        ? .object(time: clock, content) : .deleted(time: change == .delete ? clock : nil)
+      acknowledged[id] = entry.content
       for node in holders(of: id) where node != absent { replicas[node][id] = entry }
     }
   }
 
-  /// Does what a read above ONE does; returns false on a conflict.
-  @discardableResult
-  private mutating func repair(_ id: Int) -> Bool {
+  mutating func store(_ entry: Entry?, as id: Int, on node: Int) {
+    let isUnchanged: Bool = entry?.content != nil && entry?.content == replicas[node][id]?.content
+    if !isUnchanged || !release.skipsUnchangedWrites { replicas[node][id] = entry }
+  }
+
+  func isConflict(_ id: Int) -> Bool {
     let entries: [Entry] = replicas.compactMap { $0[id] }
-    var winner: Entry? = entries.max { $0.time < $1.time }
-    if let delete = entries.first(where: { $0.version == nil }),
-      entries.contains(where: { $0.version != nil })
-    {
-      if strategy == "NoAutomatedResolution" { return false }
-      if strategy == "DeleteOnConflict" { winner = delete }
+    return entries.contains { $0.content == nil } && entries.contains { $0.content != nil }
+  }
+
+  /// Does what a read above ONE does; returns false on an unresolved conflict.
+  @discardableResult
+  mutating func repair(_ id: Int, erasingVectors: Bool = false) -> Bool {
+    let entries: [Entry] = replicas.compactMap { $0[id] }
+    guard let newest = entries.max(by: { $0.time < $1.time }) else { return true }
+    var winner: Entry = newest
+    if isConflict(id) {
+      if appliedStrategy == Self.manual { return false }
+      if appliedStrategy != Self.timeBased { winner = .deleted(time: clock) }
     }
-    for node in holders(of: id) { replicas[node][id] = winner }
+    if erasingVectors, var content = winner.content {
+      content.vector = nil
+      winner = .object(time: winner.time, content)
+    }
+    for node in holders(of: id) where replicas[node][id] != newest || winner.content == nil {
+      store(winner, as: id, on: node)
+    }
     return true
   }
 
-  /// The versions that a node sees; it asks a random replica for a shard that it does not hold.
-  private mutating func listing(on node: Int) -> [Int: Int] {
-    var versions: [Int: Int] = [:]
-    for shard in 0..<3 {
+  /// One round of async replication, if it is on.
+  mutating func propagate() {
+    for id in Set(replicas.flatMap(\.keys)) where isAsync { repair(id) }
+  }
+
+  /// The objects that a node sees; it asks a random replica for a shard that it does not hold.
+  mutating func listing(on node: Int) -> [Int: Entry] {
+    var objects: [Int: Entry] = [:]
+    for shard in shardNames.indices {
       let nodes: [Int] = holders(of: shard)
       let asked: Int = nodes.contains(node) ? node : nodes.randomElement(using: &random) ?? node
-      for (id, entry) in replicas[asked] where id % 3 == shard { versions[id] = entry.version }
+      for (id, entry) in replicas[asked] where self.shard(of: id) == shard && entry.content != nil {
+        objects[id] = entry
+      }
     }
-    return versions
-  }
-
-  // MARK: Responses
-
-  /// Nil for a request that is not about the collection.
-  mutating func respond(to request: HTTPRequest, path: String, on node: Int) -> HTTPResponse? {
-    switch path {
-    case "/v1/schema": return Self.success(#"{"classes":[\#(settings)]}"#)
-    case "/v1/schema/Article":
-      if let body = request.body { updateSettings(body) }
-      return Self.success(settings)
-    case "/v1/schema/Article/tenants":
-      return Self.success(#"[{"name":"a"},{"name":"b","activityStatus":"COLD"}]"#)
-    case "/v1/graphql": return respond(toQuery: request.body ?? "", on: node)
-    default: break
-    }
-    guard path.hasPrefix("/v1/objects") else { return nil }
-    guard path.contains("tenant=a") == hasTenants else { return Self.failure(422, "wrong tenant") }
-    guard let id = Self.number(after: "/Article/", in: path) else {
-      let start: Int = Self.number(after: "after=", in: path) ?? 0
-      // Short pages make every comparison cross several of them.
-      let page = listing(on: node).filter { $0.key > start }.sorted(by: <).prefix(17)
-      return Self.success(#"{"objects":[\#(page.map(Self.object).joined(separator: ","))]}"#)
-    }
-    if request.method == .delete {
-      for holder in holders(of: id) { replicas[holder][id] = .deleted(time: clock + 1) }
-      return HTTPResponse(status: 204)
-    }
-    if request.canRepairReplicas, !repair(id) { return Self.failure(500, Self.conflict) }
-    guard let version = listing(on: node)[id] else { return HTTPResponse(status: 404) }
-    return Self.success(Self.object(id, version: version))
-  }
-
-  private var settings: String {
-    """
-    {"class":"Article","multiTenancyConfig":{"enabled":\(hasTenants)},"replicationConfig":\
-    {"asyncEnabled":\(isAsync),"deletionStrategy":"\(strategy)","factor":\(factor)}}
-    """
-  }
-
-  private mutating func updateSettings(_ body: String) {
-    let replication: JSONValue? = JSONValue(body.utf8)?["replicationConfig"]
-    strategy = replication?["deletionStrategy"]?.string ?? ""
-    isAsync = replication?["asyncEnabled"]?.bool ?? false
-    for id in replicas.flatMap(\.keys) where isAsync { repair(id) }
-  }
-
-  private mutating func respond(toQuery query: String, on node: Int) -> HTTPResponse {
-    guard hasGraphQL else { return Self.failure(422, "graphql api is disabled") }
-    guard Self.number(after: "limit:", in: query) ?? 0 <= maxResults else {
-      return Self.failure(422, "query maximum results exceeded")
-    }
-    let start: Int = Self.number(after: #"after:\""#, in: query) ?? 0
-    let prefix: String = query.idPrefix
-    var ids: [Int] = listing(on: node).keys.filter { $0 > start && "\($0)".hasPrefix(prefix) }
-    if query.contains("Aggregate") {
-      return Self.success(#"{"data":{"Aggregate":{"Article":[{"meta":{"count":\#(ids.count)}}]}}}"#)
-    }
-    // Search misses the leftovers of deletes, as after a kill, so that an index test reads them.
-    if query.contains("nearVector") { ids.removeAll { acknowledged[$0] == nil } }
-    for id in ids where query.contains("consistencyLevel:ALL") { repair(id) }
-    let rows: [String] = ids.sorted().map { #"{"_additional":{"id":"\#($0)"}}"# }
-    return Self.success(#"{"data":{"Get":{"Article":[\#(rows.joined(separator: ","))]}}}"#)
-  }
-
-  private static func number(after word: String, in text: String) -> Int? {
-    Int(text.text(after: word).prefix(while: \.isNumber))
-  }
-
-  private static func object(_ id: Int, version: Int) -> String {
-    #"{"id":"\#(id)","lastUpdateTimeUnix":\#(version),"vector":[\#(version)]}"#
-  }
-
-  private static func success(_ text: String) -> HTTPResponse {
-    HTTPResponse(status: 200, body: Array(text.utf8))
-  }
-
-  private static func failure(_ status: Int, _ message: String) -> HTTPResponse {
-    HTTPResponse(status: status, body: Array(#"{"error":[{"message":"\#(message)"}]}"#.utf8))
+    return objects
   }
 }

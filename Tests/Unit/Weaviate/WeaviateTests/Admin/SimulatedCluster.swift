@@ -24,20 +24,25 @@ final class SimulatedCluster: RepairHost, NodeTransport {
   let lines = Mutex<[String]>([])
   let damages = Mutex<[String: KnownDamage]>([:])
   /// What the user types at a question; nil without a terminal.
-  let answer = Mutex<String?>(nil)
+  let user = Mutex<@Sendable (_ question: String) -> String?> { _ in nil }
+  /// Answers a call of the engine in place of this one, unless it returns nil.
+  let engine = Mutex<@Sendable (_ words: [String]) -> String?> { _ in nil }
   private let clock = Mutex(0.0)
   private let saved: [SavedResponse]
   private let replicas: [Replica]
   private let settings: String
   private let bodies: [String: String]
   private let maxResults: Int
+  /// Further variables of each service.
+  private let variables: [String: String]
 
   /// `settings` are members of the collection's schema, and `bodies` further responses by path.
   init(
     _ replicas: [Replica], _ cluster: FakeCluster? = nil,
     settings: String = #""vectorizer":"none""#,
-    bodies: [String: String] = [:], maxResults: Int = 10_000
+    bodies: [String: String] = [:], maxResults: Int = 10_000, variables: [String: String] = [:]
   ) {
+    self.variables = variables
     self.maxResults = maxResults
     let whole = FakeCluster(replicas.count) { nodes in
       for index in nodes.indices { nodes[index].schema = ["Article": replicas.count] }
@@ -143,6 +148,7 @@ final class SimulatedCluster: RepairHost, NodeTransport {
 
   func docker(_ call: EngineCall) throws -> String {
     let words = call.arguments
+    if let output = engine.withLock({ $0 })(words) { return output }
     if words.contains("ls") { throw RepairError.unexpected("no such folder") }
     if words.contains(where: { $0.contains(ShardCopy.listing) }),
       let number = Int(words[3].suffix(1))
@@ -157,10 +163,11 @@ final class SimulatedCluster: RepairHost, NodeTransport {
       return #"[{"Config":{"Env":["ASYNC_INDEXING=true","DEBUG_ENDPOINTS_ENABLED=true"]}}]"#
     }
     guard words.contains("config") else { return "" }
+    let more: String = variables.map { #""\#($0.key)":"\#($0.value)","# }.joined()
     let services: [String] = (1...replicas.count).map {
       """
       "weaviate-\($0)":{"image":"a/weaviate:1","ports":[{"target":8080,"published":"\($0)"}],
-      "environment":{"CLUSTER_HOSTNAME":"node\($0)","DISABLE_GRAPHQL":"\(!replicas[$0 - 1].hasGraphQL)",
+      "environment":{\(more)"CLUSTER_HOSTNAME":"node\($0)","DISABLE_GRAPHQL":"\(!replicas[$0 - 1].hasGraphQL)",
       "QUERY_MAXIMUM_RESULTS":"\(maxResults)","ASYNC_INDEXING":"true","DEBUG_ENDPOINTS_ENABLED":"true"}}
       """
     }
@@ -170,7 +177,11 @@ final class SimulatedCluster: RepairHost, NodeTransport {
   func size(of path: String) -> Int? { read(path)?.count }
   func read(_ path: String) -> String? { files.withLock { $0[path] } }
   func write(_ text: String, to path: String) { files.withLock { $0[path] = text } }
-  func entries(of folder: String) -> [String] { files.withLock { Array($0.keys) } }
+  func entries(of folder: String) -> [String] {
+    let prefix: String = folder == "." ? "" : folder + "/"
+    let paths: [String] = files.withLock { Array($0.keys) }
+    return paths.filter { $0.hasPrefix(prefix) }.map { String($0.dropFirst(prefix.count)) }
+  }
   var freeKilobytes: Int? { nil }
   var reachesContainers: Bool { false }
   func isTaken(_ port: PublishedPort) -> Bool { false }
@@ -191,7 +202,7 @@ final class SimulatedCluster: RepairHost, NodeTransport {
   /// Nothing changes here, so one pause ends every wait.
   func pause(_ seconds: Double) { clock.withLock { $0 += 1000 } }
   var isInterrupted: Bool { false }
-  func ask(_ question: String) -> String? { answer.withLock { $0 } }
+  func ask(_ question: String) -> String? { user.withLock { $0 }(question) }
   func log(_ line: String) { lines.withLock { $0.append(line) } }
   var printed: String { lines.withLock { $0.joined(separator: "\n") } }
 }

@@ -1,0 +1,122 @@
+import JSON
+import Weaviate
+import WeaviateCopy
+
+/// The only sender of reads above consistency ONE, which write to the replicas that are behind.
+///
+/// It takes the `Consent` of a confirmed plan, so no plan or check can make one. `ClusterRepair.send`
+/// rejects such a read without a `Permit`, which only this file can make.
+struct RepairingReader {
+  struct Permit {
+    fileprivate init() {}
+  }
+
+  private let repair: ClusterRepair
+
+  init(_ repair: ClusterRepair, _ consent: ClusterRepair.Consent) {
+    self.repair = repair
+  }
+
+  /// Whether a request reads objects from several replicas; that is the default for a single one.
+  static func isRepairing(_ method: HTTPRequest.Method, _ path: String, body: String?) -> Bool {
+    if path == "/v1/graphql", let body {
+      return body.contains("consistencyLevel:") || body.contains("nearObject:")
+    }
+    return method == .get && path.hasPrefix("/v1/objects/")
+      && !path.contains("consistency_level=ONE") && !path.contains("node_name=")
+  }
+
+  /// Copies an object's newest version to all replicas; false, and no read, if one has deleted it.
+  func copyUnlessDeleted(_ object: ReplicaStates, in partition: CopyPartition) throws -> Bool {
+    guard object.deletes.isEmpty else { return false }
+    _ = try readObject(object, in: partition)
+    return true
+  }
+
+  /// Copies an object to the replicas that deleted it, under `TimeBasedResolution`.
+  ///
+  /// Returns false if the server has let a delete win.
+  func keep(_ conflict: DeleteConflict) throws -> Bool {
+    try readObject(conflict.states, in: conflict.partition).status == 200
+  }
+
+  /// Copies all objects of each node to the others, many times faster than single reads.
+  ///
+  /// A node without the shard would pass objects on without their vectors, so it does nothing unless
+  /// every node has all shards. It also leaves to single reads whatever a failed page has not copied.
+  func copyPages(of cleared: ClearedPartition, _ inquiry: ReplicaInquiry) throws {
+    guard try inquiry.isOnEveryNode(cleared.partition) else { return }
+    do {
+      for node in repair.nodes where !node.isOn("DISABLE_GRAPHQL") {
+        try readPages(of: cleared.partition, through: node)
+      }
+    } catch RepairError.failed(let reason, _) {
+      repair.host.log("note: \(reason); reading the differing objects one by one instead")
+    }
+  }
+
+  private func read(_ path: String, query: String? = nil, through node: RepairNode) throws
+    -> HTTPResponse
+  {
+    try repair.send(
+      node, path, query == nil ? .get : .post, body: query.map(HTTPRequest.graphQLBody),
+      permit: Permit())
+  }
+
+  private func readObject(_ object: ReplicaStates, in partition: CopyPartition) throws
+    -> HTTPResponse
+  {
+    let node: RepairNode = try repair.node(object.newestHolders.first ?? "")
+    let path: String = partition.pathAtAll(ofObject: object.id)
+    return try repair.retry("\(node.service) answers GET \(path)") {
+      try read(path, through: node)
+    } until: { response in
+      [200, 404].contains(response.status)
+    }
+  }
+
+  private func readPages(of partition: CopyPartition, through node: RepairNode) throws {
+    var after = ""
+    var total = 0
+    while case let page = try ids(of: partition, after: after, on: node), let last = page.last {
+      guard last > after, ReplicaDifference.isID(last) else {
+        throw RepairError.unexpected("\(node.service) lists \(partition.displayName) out of order")
+      }
+      after = last
+      total += page.count
+      if total % 20_000 == 0 {
+        repair.host.log("\(partition.displayName): \(total) objects so far")
+      }
+    }
+    repair.host.log("\(partition.displayName): read \(total) objects through \(node.service)")
+  }
+
+  private func ids(of partition: CopyPartition, after: String, on node: RepairNode) throws
+    -> [String]
+  {
+    let limit: Int = min(1000, repair.maxResults)
+    let page =
+      #"\#(partition.tenantArgument)consistencyLevel:ALL,limit:\#(limit),after:"\#(after)""#
+    let query: String = "{Get{\(partition.collection)(\(page)){_additional{id}}}}"
+    // A slow replica delays the answer, and keeps what it has got meanwhile.
+    var answer = HTTPResponse(status: 0)
+    _ = try repair.poll {
+      answer = try read("/v1/graphql", query: query, through: node)
+      return answer.failure == .timedOut ? "\(node.service) is slow to respond" : nil
+    }
+    let response: JSONValue = JSONValue(answer.body) ?? .null
+    guard let rows = response["data"]?["Get"]?[partition.collection], rows.isArray else {
+      let reason = response["errors"]?.elements.first?["message"]?.string ?? answer.message
+      throw RepairError.unexpected(
+        "\(node.service) cannot read \(partition.displayName): \(reason)")
+    }
+    return rows.elements.compactMap { $0["_additional"]?["id"]?.string }
+  }
+}
+
+extension CopyPartition {
+  /// The path of a request to all replicas of one object.
+  func pathAtAll(ofObject id: String) -> String {
+    "/v1/objects/\(collection)/\(id)?consistency_level=ALL\(tenantQuery)"
+  }
+}

@@ -1,0 +1,295 @@
+import Synchronization
+import Testing
+
+@testable import Weaviate
+@testable import WeaviateAdmin
+
+struct MissedDeleteTests {
+  private typealias Collection = ReplicatedCollection
+
+  private func failure(_ work: () throws -> Void) -> String {
+    #expect(throws: RepairError.self, performing: work).debugDescription
+  }
+
+  // MARK: Asking the replicas
+
+  @Test func `A real answer tells deleted objects from those that a replica never had`() {
+    let body: String = """
+      [{"ID":"3ae3","Version":0,"UpdateTime":1799079241280,"Err":"","Deleted":true},
+      {"ID":"ac6f","Version":0,"UpdateTime":0,"Err":"","Deleted":true},
+      {"ID":"a791","Version":0,"UpdateTime":1799079240432,"Err":"","Deleted":false},
+      {"ID":"3140","Version":0,"UpdateTime":0,"Err":"","Deleted":false}]
+      """
+    let expected: [ReplicaDigest] = [
+      .deleted(time: 1_799_079_241_280), .deleted(time: 0), .held(time: 1_799_079_240_432),
+      .neverHeld,
+    ]
+    #expect(
+      ReplicaDigest.all(in: Array(body.utf8), for: ["3ae3", "ac6f", "a791", "3140"]) == expected)
+  }
+
+  @Test(arguments: ["[]", "{}", #"[{"ID":"a","UpdateTime":0,"Err":"closed","Deleted":false}]"#])
+  func `An incomplete answer is none`(body: String) {
+    #expect(ReplicaDigest.all(in: Array(body.utf8), for: ["a"]) == nil)
+  }
+
+  @Test(arguments: [0, 401, 500])
+  func `Replicas that cannot be asked are not repaired`(status: Int) {
+    let before: Collection = Collection().lagging(.batchDelete, 100..<103)
+    let cluster = LaggingCluster(before)
+    cluster.fault.withLock {
+      $0 = { $0.url.contains(":7102/") ? HTTPResponse(status: status) : nil }
+    }
+    #expect(failure { try cluster.repair(.delete).fill() }.contains("port 7947 of weaviate-2"))
+    #expect(cluster.collection.replicas == before.replicas)
+    #expect(!cluster.collection.isAsync)
+  }
+
+  @Test func `Only the data port gets the password of the cluster`() throws {
+    let login = ["CLUSTER_BASIC_AUTH_USERNAME": "u", "CLUSTER_BASIC_AUTH_PASSWORD": "p"]
+    let cluster = LaggingCluster(Collection().lagging(.write, 130..<132), variables: login)
+    try cluster.repair().readRepair()
+    let sent: [HTTPRequest] = cluster.requests.withLock { $0 }
+    #expect(
+      sent.filter { $0.basicCredentials == "u:p" } == sent.filter { $0.url.contains("_digest") })
+    let request: HTTPRequest = try #require(sent.first { $0.basicCredentials != nil })
+    let bytes: [UInt8] = HTTPExchange.bytes(of: request, to: try #require(WebAddress(request.url)))
+    #expect(String(decoding: bytes, as: UTF8.self).contains("Authorization: Basic dTpw"))
+  }
+
+  @Test(arguments: ["?consistency_level=ALL", "?consistency_level=QUORUM", ""])
+  func `No other code of a repair can read above ONE`(query: String) throws {
+    let cluster = LaggingCluster(Collection().lagging(.batchDelete, 100..<101))
+    let repair: ClusterRepair = try cluster.repair()
+    let path: String = "/v1/objects/Article/\(Collection.uuid(100))\(query)"
+    #expect(throws: RepairError.self) { try repair.send(repair.nodes[0], path) }
+    #expect(cluster.urls == [])
+  }
+
+  // MARK: Proposals
+
+  @Test(arguments: [
+    ([5, 5], [9], false, "delete"), ([9], [5, 5], true, "keep"), ([9], [5, 0], true, "delete"),
+    ([9, 9], [0], false, "keep"), ([9, 9], [0], true, "none"), ([9], [0], false, "none"),
+    ([9], [9], false, "none"),
+  ])
+  func `Times decide before a majority`(
+    writes: [Int], deletes: [Int], isAsync: Bool, expected: String
+  ) {
+    var states = ReplicaStates(id: "a")
+    for (index, time) in writes.enumerated() { states.add(.held(time: time), of: "h\(index)") }
+    for (index, time) in deletes.enumerated() { states.add(.deleted(time: time), of: "d\(index)") }
+    states.add(.neverHeld, of: "emptied")
+    let proposal = DeleteConflict.Proposal(states, hasAsyncReplication: isAsync)
+    #expect(proposal.resolution?.rawValue ?? "none" == expected)
+  }
+
+  @Test func `An emptied replica does not vote for the delete`() {
+    var before: Collection = Collection().rewriting(100..<105)
+    before.replicas[1] = [:]
+    let cluster = LaggingCluster(before)
+    #expect(failure { try cluster.repair(.majority).readRepair() }.contains("still hold 5 objects"))
+    #expect(cluster.collection.replicas == before.replicas)
+  }
+
+  @Test func `The proposals are accepted, and the rest stays open under the manual strategy`() {
+    let before = Collection(factor: 2).lagging(.batchDelete, 101..<102)
+    var lag: Collection = before.rewriting(104..<105, after: .delete)
+    lag.apply(.delete, to: [107], without: 2)
+    let cluster = LaggingCluster(lag)
+    #expect(failure { try cluster.repair(.majority).readRepair() }.contains("still hold 1 object "))
+    let after: Collection = cluster.collection
+    #expect(after.isConflict(101) && !after.isConflict(104) && !after.isConflict(107))
+    #expect(after.replicas[2][104]?.content == lag.acknowledged[104])
+    #expect(
+      after.earlierStrategies + [after.strategy] == [Collection.timeBased, Collection.manual])
+  }
+
+  // MARK: The question
+
+  @Test func `Without a choice, conflicts are saved once and left as they are`() {
+    let before: Collection = Collection().lagging(.batchDelete, 100..<103)
+    let cluster = LaggingCluster(before)
+    for _ in 0..<2 {
+      #expect(failure { try cluster.repair().fill() }.contains("--conflicts majority"))
+    }
+    #expect(cluster.host.read("weaviate-conflicts-1/objects-1.jsonl")?.lines.count == 3)
+    #expect(cluster.host.entries(of: "weaviate-conflicts-2") == [])
+    #expect(cluster.collection.replicas == before.replicas)
+    #expect(cluster.collection.strategy == Collection.manual)
+  }
+
+  @Test func `A group names its tenant, replicas, time and an id`() {
+    let empty = Collection(hasTenants: true, clock: 1_799_079_241_000)
+    let cluster = LaggingCluster(empty.lagging(.batchDelete, 100..<103))
+    try? cluster.repair().readRepair()
+    let line: String =
+      "Article, tenant a: 3 objects held by weaviate-3 and deleted on weaviate-1, weaviate-2, last "
+      + "written 2027-01-04 16:14:01 UTC, such as \(Collection.uuid(100)); proposal: probably delete"
+    #expect(cluster.host.printed.contains(line), "\(cluster.host.printed)")
+  }
+
+  @Test func `Each group gets its own answer, and a mistyped one is asked again`() throws {
+    let lag = Collection(factor: 2).lagging(.batchDelete, 101..<102).rewriting(104..<105)
+    let cluster = LaggingCluster(lag)
+    cluster.type("yes", "", "delete", "keep ")
+    try cluster.repair().readRepair()
+    #expect(cluster.collection.isCorrect)
+  }
+
+  @Test func `The end of the input takes back the answers before it`() {
+    let lag = Collection(factor: 2).lagging(.batchDelete, 101..<102).rewriting(104..<105)
+    let cluster = LaggingCluster(lag)
+    cluster.type("delete")
+    #expect(throws: RepairError.self) { try cluster.repair().readRepair() }
+    #expect(cluster.collection.replicas == lag.replicas)
+  }
+
+  @Test func `A mark in the index decides about one object`() throws {
+    let cluster = LaggingCluster(Collection().lagging(.batchDelete, 100..<102))
+    try? cluster.repair().readRepair()
+    let path = "weaviate-conflicts-1/index.tsv"
+    let index: String = try #require(cluster.host.read(path))
+    cluster.host.write(index.replacing("?", with: "keep", maxReplacements: 1), to: path)
+    try cluster.repair(.delete).readRepair()
+    #expect(cluster.collection.replicas.allSatisfy { $0[100]?.content != nil })
+    #expect(cluster.collection.replicas.allSatisfy { $0[101]?.content == nil })
+  }
+
+  @Test(arguments: [true, false])
+  func `An object may expire while the question is open, but not change`(expires: Bool) throws {
+    let cluster = LaggingCluster(Collection().lagging(.batchDelete, 100..<103))
+    cluster.host.user.withLock { user in
+      user = { [unowned cluster] _ in
+        cluster.change { $0.apply(expires ? .delete : .write, to: [101]) }
+        return "delete"
+      }
+    }
+    let hasPassed: Bool = (try? cluster.repair().readRepair()) != nil
+    #expect(hasPassed == expires)
+    #expect(cluster.collection.isCorrect == expires)
+    #expect(cluster.collection.replicas[2][101]?.content == cluster.collection.acknowledged[101])
+  }
+
+  // MARK: Keeping
+
+  @Test(arguments: ReplicatedCollection.Release.allCases)
+  func `An object with a later delete is kept too`(release: ReplicatedCollection.Release) throws {
+    let before: Collection = Collection(release: release).lagging(.delete, 100..<101)
+    let cluster = LaggingCluster(before)
+    try cluster.repair(.keep).readRepair()
+    let saved: Collection.Content? = before.replicas[2][100]?.content
+    #expect(cluster.collection.replicas.allSatisfy { $0[100]?.content == saved })
+  }
+
+  @Test func `An old server never gets a temporary automatic strategy`() throws {
+    let empty = Collection(release: .v27, strategy: Collection.manual)
+    let cluster = LaggingCluster(empty.rewriting(100..<103, references: [101, 140]))
+    try cluster.repair(.majority).readRepair()
+    #expect(cluster.collection.isCorrect)
+    #expect(cluster.collection.earlierStrategies == [])
+  }
+
+  @Test func `References that an interrupted run has not written are added by the next`() throws {
+    let cluster = LaggingCluster(Collection(release: .v27).rewriting(100..<103, references: [101]))
+    cluster.fault.withLock {
+      $0 = { $0.url.contains("references") ? HTTPResponse(status: 0) : nil }
+    }
+    #expect(throws: RepairError.self) { try cluster.repair(.keep).readRepair() }
+    #expect(throws: RepairError.self) { try cluster.repair().requireNoUnfinishedRewrite() }
+    cluster.fault.withLock { $0 = { _ in nil } }
+    try cluster.repair().readRepair()
+    #expect(cluster.collection.isCorrect)
+  }
+
+  @Test(arguments: [true, false])
+  func `A blobHash is kept only where a read can do it`(hasLaterDelete: Bool) {
+    let empty = Collection(release: .v39, hasHashes: true)
+    let before: Collection = empty.lagging(hasLaterDelete ? .delete : .batchDelete, 100..<101)
+    let cluster = LaggingCluster(before)
+    try? cluster.repair(.keep).readRepair()
+    #expect(cluster.host.printed.contains("except for its creation time and the blobHash in file"))
+    #expect(cluster.collection.replicas[2][100] == before.replicas[2][100])
+    #expect(cluster.collection.isConflict(100) == hasLaterDelete)
+  }
+
+  // MARK: Strategies
+
+  @Test func `No automatic strategy applies before the inactive tenants are checked`() throws {
+    let cluster = LaggingCluster(Collection(hasTenants: true).rewriting(100..<103))
+    try cluster.repair(.majority).readRepair()
+    try cluster.repair().restoreDeletionStrategies()
+    #expect(cluster.collection.isCorrect)
+    #expect(cluster.collection.earlierStrategies == [Collection.timeBased])
+    #expect(cluster.host.printed.contains("the inactive tenants of Article (b) are not checked"))
+    cluster.change { $0.isSecondTenantActive = true }
+    try cluster.repair().readRepair()
+    #expect(cluster.collection.strategy == Collection.timeBased)
+  }
+
+  @Test func `Inactive tenants postpone nothing where no delete was missed`() throws {
+    let cluster = LaggingCluster(Collection(hasTenants: true).lagging(.write, 130..<133))
+    try cluster.repair().readRepair()
+    #expect(cluster.collection.strategy == Collection.timeBased)
+  }
+
+  @Test(arguments: [true, false])
+  func `A collection is protected before a stopped node starts`(isStopped: Bool) throws {
+    let empty = Collection(release: .v39, isAsync: true)
+    let cluster = LaggingCluster(empty.lagging(.batchDelete, isStopped ? 100..<105 : 0..<0))
+    cluster.fault.withLock { fault in
+      fault = { isStopped && $0.url.contains(":3/") ? HTTPResponse(status: 0) : nil }
+    }
+    let repair: ClusterRepair = try cluster.repair(.majority)
+    try repair.protectFromMissedDeletes(starting: repair.nodes)
+    #expect((cluster.collection.strategy == Collection.manual) == isStopped)
+    cluster.fault.withLock { $0 = { _ in nil } }
+    cluster.change { $0.propagate() }
+    try repair.fill()
+    #expect(cluster.collection.isCorrect)
+    #expect(cluster.collection.strategy == Collection.timeBased)
+  }
+
+  @Test func `The protection stays while a node cannot be checked`() throws {
+    let cluster = LaggingCluster(Collection(isAsync: true).lagging(.batchDelete, 100..<105))
+    cluster.fault.withLock { $0 = { $0.url.contains(":3/") ? HTTPResponse(status: 0) : nil } }
+    let repair: ClusterRepair = try cluster.repair(.majority)
+    try repair.protectFromMissedDeletes(starting: repair.nodes)
+    try repair.fill()
+    #expect(cluster.collection.strategy == Collection.manual)
+  }
+
+  @Test func `The protection stays while a node that is not ready lists the same ids`() throws {
+    let cluster = LaggingCluster(Collection().lagging(.write, 100..<101))
+    cluster.fault.withLock { fault in
+      fault = { $0.url.contains(":3/v1/.well-known") ? HTTPResponse(status: 503) : nil }
+    }
+    let repair: ClusterRepair = try cluster.repair()
+    try repair.protectFromMissedDeletes(starting: repair.nodes)
+    try repair.fill()
+    #expect(cluster.collection.strategy == Collection.manual)
+  }
+
+  @Test(arguments: ReplicatedCollection.strategies)
+  func `A key that may not change the schema deletes nothing, and leaves no note`(strategy: String)
+    throws
+  {
+    let before = Collection(strategy: strategy).lagging(.delete, 100..<103).rewriting(104..<105)
+    let cluster = LaggingCluster(before, variables: ["AUTHORIZATION_RBAC_ENABLED": "true"])
+    cluster.fault.withLock { $0 = { $0.method == .put ? HTTPResponse(status: 403) : nil } }
+    #expect(failure { try cluster.repair(.majority).readRepair() }.contains("keyRefused"))
+    #expect(cluster.collection.replicas == before.replicas)
+    #expect(try cluster.repair().journal().deletionStrategyNote == nil)
+  }
+
+  @Test func `The journal of an earlier release is finished`() throws {
+    let cluster = LaggingCluster(Collection().lagging(.batchDelete, 100..<103))
+    let repair: ClusterRepair = try cluster.repair(.majority)
+    cluster.host.write(
+      #"{"clients":{},"deletionStrategies":{"Article":"DeleteOnConflict"},"format":1,"#
+        + #""revision":5,"schemas":{},"shards":[],"stage":"none"}"#, to: repair.journalPath)
+    try repair.readRepair()
+    #expect(cluster.collection.isCorrect)
+    #expect(cluster.collection.strategy == "DeleteOnConflict")
+  }
+}
