@@ -1,7 +1,7 @@
 title: 'A host name matches no service or host'
 explanation: >-
-  Compose makes each service reachable by its name, and no service or alias has this one. It may be
-  a typo, a container of another project, or the old name of a renamed service.
+  Containers on the same network reach each other by name, and no service, container or alias there
+  has this one. It may be a typo, a container of another project, or the old name of a renamed service.
 class: name-not-resolved
 general: true
 evidence:
@@ -41,7 +41,7 @@ next-check:
 remedy:
   title: 'Use the name of the service'
   steps:
-    - do: 'In the settings of {service}, replace the unknown host name with the name of a service'
+    - do: 'In the settings of {service}, replace the unknown host name with the name of a service or container'
     - do: 'Recreate {service}'
       operation: recreate
 source: 'see the sources of its signatures and checks'

@@ -9,7 +9,7 @@ extension ObservedStack {
     let refused = RefusedFiles(stack: stack, inputs: inputs)
     var sources: [any CauseSource] = [refused, OwnCode(stack: stack), ComposeOutput(stack: stack)]
     sources += [FailedCommand(stack: stack), MisreadScript(stack: stack)]
-    sources.append(MisplacedFile(stack: stack))
+    sources += [MisplacedFile(stack: stack), UnreachedContainer(stack: stack)]
     sources += [FailedJobs(stack: stack), TakenPort(stack: stack), SuspectedChanges(stack: stack)]
     sources += [UpgradedImages(stack: stack), StartupCauses(stack: stack)]
     sources += [OperatingCauses(stack: stack), ReplacedFiles(stack: stack)]

@@ -1,3 +1,5 @@
+import Basics
+import ComposeFile
 import Docker
 import Intake
 import Live
@@ -80,21 +82,53 @@ extension LiveEvidence {
     }
     let all = evidence(of: chosen + near, engine: engine, sharedNetworks: shared.sorted())
     let wanted = near.isEmpty ? [] : Self.peers(of: chosen.map(\.service), in: all)
-    let peers = near.filter { wanted.contains($0.service) }
+    var peers = near.filter { wanted.contains($0.service) }
+    if chosen.first?.project == nil {
+      let meant = Self.meantContainers(of: chosen, in: all, among: related)
+      // A host name in the code shows only in the log, which is read later.
+      let hasFailed = chosen.contains(where: \.hasFailed)
+      let running = near.filter(\.state.isRunning)
+      let onlyNeighbour = hasFailed && running.count == 1 ? running : []
+      peers = (peers + meant + onlyNeighbour).distinct(by: \.id)
+    }
     let networks = Set((chosen + peers).flatMap(\.networks).map(\.name))
     let unseen = chosen.first?.project == nil ? networks.subtracting(own) : []
     return (peers.map(\.id), networks.intersection(shared).union(unseen).sorted())
   }
 
-  /// The services that some services connect to, directly or not, or would with a corrected host.
-  private static func peers(of names: [String], in evidence: StackEvidence) -> Set<String> {
+  /// The plain containers that the hosts in some containers' settings mean, on whatever network.
+  private static func meantContainers(
+    of clients: [ContainerInspection], in evidence: StackEvidence,
+    among others: [ContainerInspection]
+  ) -> [ContainerInspection] {
+    let model = model(of: evidence)
+    return clients.flatMap { client in
+      let connections = model.service(named: client.service).map(model.connections(of:)) ?? []
+      return connections.compactMap { connection -> ContainerInspection? in
+        guard connection.endpoint.isPlainName, model.server(of: connection) == nil,
+          let meant = MeantContainer(
+            host: connection.endpoint.host, product: connection.product, of: client, among: others),
+          // A container that works has no use for a guess.
+          meant.isNamed || client.hasFailed
+        else { return nil }
+        return meant.container
+      }
+    }
+  }
+
+  private static func model(of evidence: StackEvidence) -> Stack {
     let files = ProjectMembers.all(
       of: evidence, folder: evidence.site.settingsFolder.map { $0 + "/" }, logs: [])
     let input = InputFiles(paths: files.map(\.name)) { path in
       files.first { $0.name == path }?.bytes
     }
-    let model = Stack(
+    return Stack(
       evidence.described?.project, files: input, engine: evidence.engine, site: evidence.site)
+  }
+
+  /// The services that some services connect to, directly or not, or would with a corrected host.
+  private static func peers(of names: [String], in evidence: StackEvidence) -> Set<String> {
+    let model = model(of: evidence)
     var (found, open) = (Set(names), names)
     while let next = open.popLast() {
       let meant = model.mismatches.filter { $0.client == next }.compactMap(\.server)

@@ -8,6 +8,7 @@ struct AddressMismatches {
   let connection: Connection
 
   private var endpoint: Endpoint { connection.endpoint }
+  private var peerNoun: String { stack.site.deployer == .run ? "container" : "service" }
 
   var mismatch: SettingMismatch? {
     if let server = stack.server(of: connection) {
@@ -40,7 +41,7 @@ struct AddressMismatches {
     let intended = IntendedServer(for: connection, of: client, in: stack)
     return wrongHost(
       .unknownHost, intended, intended?.isSure == true ? .likely : .possible,
-      "no service has this name")
+      "no \(peerNoun) has this name")
   }
 
   private var localhost: SettingMismatch? {
@@ -87,7 +88,7 @@ struct AddressMismatches {
     if let port = connection.port, let right = publishedTarget(in: server) {
       mismatch.corrections.append(SettingMismatch.Correction(port, "\(right)"))
     }
-    mismatch.note += "; the service is \(server.name)"
+    mismatch.note += "; the \(peerNoun) is \(server.name)"
     return mismatch
   }
 

@@ -107,12 +107,23 @@ extension SettingMismatch {
     default: break
     }
     if kind.isOfAddress || kind == .database { values["wanted"] = right.map { [$0] } }
+    if addressLine != nil { values["marked"] = [wrong.text] }
     return Finding(
       id: kind.id, kind: .compose,
       severity: certainty >= .likely && !mayBeMadeByHand ? .error : .warning,
       title: "\(statement); \(note)", proves: kind.reason, subject: .service(service),
-      samples: [passwordDefinition ?? shown.setting.evidence] + [source].compactMap(\.self),
+      samples: [passwordDefinition ?? addressLine ?? shown.setting.evidence]
+        + [source].compactMap(\.self),
       values: values, fixes: changes)
+  }
+
+  /// The directive with the wrong address as it is written; the name `proxy_pass` marks no secret.
+  private var addressLine: Evidence? {
+    let setting = wrong.setting
+    guard kind.isOfAddress, let endpoint = connection?.endpoint, endpoint.user == nil,
+      endpoint.password == nil, connection?.host.setting.hasSamePlace(as: setting) == true
+    else { return nil }
+    return setting.directive.map(setting.origin.evidence)
   }
 
   /// The line of an env file that supplies a rejected password whose right value is unknown.

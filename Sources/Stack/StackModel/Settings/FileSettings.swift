@@ -55,8 +55,12 @@ struct FileSettings {
       let pairs =
         Self.assignment(line).map { [(section + [$0.key], $0.value)] }
         ?? Self.directives(line).map { ([$0.key], $0.value) }
+      let isDirective = Self.assignment(line) == nil
       result += pairs.map { path, value in
-        setting(path, Self.text(value), line: offset + 1, range: value.startIndex..<value.endIndex)
+        var setting = setting(
+          path, Self.text(value), line: offset + 1, range: value.startIndex..<value.endIndex)
+        if isDirective, pairs.count == 1 { setting.directive = Self.text(line) }
+        return setting
       }
     }
   }

@@ -27,6 +27,8 @@ package struct Setting: Sendable {
   package var origin: SettingOrigin
   /// The text before interpolation, where that changed it.
   package var written: String?
+  /// Its line in a mounted file, if that holds only this directive: `proxy_pass http://api;`.
+  var directive: String?
   /// The variables that interpolation looked up in the entry.
   package var variables: [VariableUse] = []
   /// The position among the settings of its service, which an edit of its text does not change.
