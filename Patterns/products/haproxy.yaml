@@ -154,7 +154,11 @@ rules:
         meaning: All servers of a backend are down.
         fix: Look at the log of the services behind it; when they got new addresses, add a resolvers section.
         source: haproxy/haproxy src/backend.c @50872daa
-      - 'backend {backend:word} has no server available!'
+      - match: 'backend {backend:word} has no server available!'
+        class: peer-unreachable
+        object: '{backend}'
+        meaning: All servers of a backend are down.
+        fix: Look at the log of the services behind it; when they got new addresses, add a resolvers section.
       - 'proxy {backend:word} has no server available!'
     source: 'haproxy/haproxy src/check.c and cfgparse.c, and recordings of 2.6'
     examples:

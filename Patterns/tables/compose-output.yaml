@@ -34,6 +34,17 @@
     - '^Creating {name:host} {}.. done'
     - '^Recreating {name:host} {}.. done'
     - '^Starting {name:host} {}.. done'
+- id: attached
+  match:
+    - '^Attaching to '
+# `up` stops the stack at Ctrl-C, and with --abort-on-container-exit.
+- id: stopping
+  match:
+    - '^Gracefully stopping'
+    - '^Gracefully Stopping'
+    - '^Aborting on container exit'
+    - '^Container {name:host} {}Stopping'
+    - '^Container {name:host} {}Killing'
 # Compose has got this far, so nothing before has stopped it.
 - id: progress
   match:

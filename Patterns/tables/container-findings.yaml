@@ -225,6 +225,9 @@
 - id: peer-came-up
   severity: neutral
   title: It failed to connect only until the service was ready
+- id: peer-was-starting
+  severity: neutral
+  title: It failed to connect only while the service was starting
 - id: peer-port-not-exposed
   severity: warning
   title: It connects to a port that the service does not expose

@@ -16,6 +16,8 @@ requires:
   - [container/peer-listens-elsewhere, compose/peer-port-differs, container/peer-port-not-exposed, haproxy/check-refused]
   - [app/refused, app/unreachable, haproxy/check-refused]
 refuted-by:
+  - finding: container/peer-was-starting
+    because: 'the connections failed only while the service was starting'
   - finding: container/peer-not-running
     because: 'the service is not running'
   - finding: container/upstream-listens-elsewhere

@@ -13,6 +13,8 @@ evidence:
 requires:
   - nginx/upstream-refused
 refuted-by:
+  - finding: container/peer-was-starting
+    because: 'the connections failed only while the service was starting'
   - finding: container/peer-not-running
     because: 'the upstream is not running'
   - finding: container/upstream-address-changed

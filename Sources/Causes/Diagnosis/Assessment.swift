@@ -40,6 +40,10 @@ package struct Assessment: Equatable, Sendable {
   package var caveats: [String] = []
   /// The services whose state the summary tells, where no fault is seen.
   package var summarized: [String] = []
+  /// The services that have not finished starting.
+  package var starts: StackStarts = StackStarts()
+  /// What to do about an `UNKNOWN` whose reason is known; it quotes nothing of the input.
+  package var nextStep: String?
 
   /// Whether something is broken or unexplained.
   package var isBroken: Bool { verdict == .faulty || verdict == .unknown && isFaultSeen }

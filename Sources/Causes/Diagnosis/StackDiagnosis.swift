@@ -105,8 +105,11 @@ extension Assessment {
       services: diagnosis.services,
       incidents: diagnosis.incidents, guesses: diagnosis.guesses)
     caveats = VerdictTable(diagnosis).caveats
-    if verdict == .unknown, !isFaultSeen {
-      summarized = VerdictTable(diagnosis).waiting.map(\.name)
+    starts = StackStarts(diagnosis.base.health)
+    guard verdict == .unknown, !isFaultSeen else { return }
+    summarized = VerdictTable(diagnosis).waiting.map(\.name) + starts.unremarkable
+    if !starts.all.isEmpty {
+      nextStep = "Run logtriage again in a moment; logtriage --wait waits for the start to finish."
     }
   }
 }

@@ -10,6 +10,7 @@ struct VerdictTable {
   init(_ diagnosis: StackDiagnosis) { self.diagnosis = diagnosis }
 
   private var base: EvidenceBase { diagnosis.base }
+  private var starts: StackStarts { StackStarts(base.health) }
 
   /// The verdict and its summary; `isFaultSeen` decides the exit status of an unknown stack.
   var decision: Decision {
@@ -39,6 +40,7 @@ struct VerdictTable {
       let sentences = waiting.map { "\($0.name) \($0.reason)." }
       return (.unknown, sentences.joined(separator: " "), isFaultSeen: false)
     }
+    if has(.starting) { return (.unknown, starts.sentence, isFaultSeen: false) }
     if !diagnosis.recovered.isEmpty {
       return (.recovered, diagnosis.recovered.recoverySummary, isFaultSeen: false)
     }
@@ -72,11 +74,13 @@ struct VerdictTable {
 
   // MARK: Summaries
 
-  /// The first services that are stopped, or else those that are starting or have exited alone.
+  /// The first services that are stopped, or else those that start slowly or have exited alone.
   var waiting: [ServiceStatus] {
     let state: ServiceStatus.State = has(.stopped) ? .stopped : .starting
+    let unremarkable = Set(starts.unremarkable)
     let services = diagnosis.services.filter { service in
-      service.state == state || service.basis == .exitedAlone
+      service.state == state && !(state == .starting && unremarkable.contains(service.name))
+        || service.basis == .exitedAlone
     }
     return Array(services.prefix(3))
   }

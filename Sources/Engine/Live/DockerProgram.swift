@@ -5,25 +5,20 @@ package struct DockerProgram: Sendable {
   /// A failed invocation.
   package struct Failure: Error, Equatable, Sendable {
     package var reason: String
+    /// Nil if the engine has answered.
+    package var outage: EngineOutage?
 
-    package init(reason: String) {
+    package init(reason: String, outage: EngineOutage? = nil) {
       self.reason = reason
+      self.outage = outage
     }
 
     /// Whether the user has no permission to use the engine's socket.
-    package var isDenied: Bool { reason.contains(DockerProgram.denial) }
+    package var isDenied: Bool { outage?.kind == .denied }
   }
 
-  private static let denial = "you have no permission to use the engine's socket"
-
-  private static let unreachable = [
-    "Is the docker daemon running", "if the daemon is running", "Cannot connect to Podman",
-  ]
-  private static let startAdvice =
-    "(Start the engine: sudo systemctl start docker on Linux, or open Docker Desktop or its equivalent.)"
-
   package let name: String
-  package var isPodman: Bool { name.split(separator: "/").last?.contains("podman") == true }
+  package var isPodman: Bool { Self.isPodman(name) }
   /// The variables that an invocation gets.
   let environment: [String: String]
 
@@ -87,30 +82,42 @@ package struct DockerProgram: Sendable {
     let result = ProcessBatch(environment: environment).run(job)
     switch result.end {
     case .exited(0): return result.output
-    case .exited:
-      throw Failure(
-        reason: Self.errorMessage(result.errors.isEmpty ? result.output : result.errors, name))
-    case .timedOut: throw Failure(reason: "\(name) gave no answer within \(Int(seconds)) s")
+    case .exited: throw Self.failure(result.errors.isEmpty ? result.output : result.errors, name)
+    case .timedOut: throw failure(.silent, "\(name) gave no answer within \(Int(seconds)) s")
     case .tooLong: throw Failure(reason: "the answer of \(name) is longer than \(limit) bytes")
     case .notStarted:
-      throw Failure(
-        reason: "the program `\(name)` cannot be run; install it, or name another one"
-          + " (LOGTRIAGE_DOCKER=podman)")
+      var failure = failure(.noClient, "the program `\(name)` cannot be run")
+      failure.reason += "; install it, or name another one (LOGTRIAGE_DOCKER=podman)"
+      throw failure
     }
+  }
+
+  private func failure(_ kind: EngineOutage.Kind, _ reason: String) -> Failure {
+    Failure(reason: reason, outage: EngineOutage(kind, reason, isPodman: isPodman))
   }
 
   /// The last line that a failed program printed, apart from closing lines without a reason.
   static func errorMessage(_ output: [UInt8], _ name: String) -> String {
+    failure(output, name).reason
+  }
+
+  private static func failure(_ output: [UInt8], _ name: String) -> Failure {
     let text = String(decoding: output.suffix(2000), as: UTF8.self)
     let lines = text.split(separator: "\n").filter { !$0.contains(" --help'") }
     let line = lines.last { !$0.contains("failed to start containers") } ?? lines.last ?? ""
-    if line.contains("permission denied while trying to connect") {
-      return
-        "\(name): permission denied: \(denial); join the group docker and log in again, or use sudo"
+    guard !line.isEmpty else { return Failure(reason: "\(name) failed without a message") }
+    let message = "\(name): \(line.prefix(300))"
+    guard let outage = EngineOutage(reportedBy: message, isPodman: isPodman(name)) else {
+      return Failure(reason: message)
     }
-    if unreachable.contains(where: { words in line.contains(words) }) {
-      return "\(name): \(line.prefix(300)) \(startAdvice)"
-    }
-    return line.isEmpty ? "\(name) failed without a message" : "\(name): \(line.prefix(300))"
+    let denial =
+      "\(name): permission denied: you have no permission to use the engine's socket; "
+      + "join the group docker and log in again, or use sudo"
+    return Failure(
+      reason: outage.kind == .denied ? denial : "\(message) (\(outage.advice).)", outage: outage)
+  }
+
+  private static func isPodman(_ name: String) -> Bool {
+    name.split(separator: "/").last?.contains("podman") == true
   }
 }

@@ -111,7 +111,7 @@ package enum CommandLineProgram {
     guard Spelling.hint(word, among: commands).isEmpty,
       AnalyzeInput.mayBeName(word)
     else { return false }
-    // `analyze` reports a missing permission.
+    // `analyze` reports an engine that cannot be asked.
     do { return try RunningStack.find([word], terminal) != nil } catch { return true }
   }
 

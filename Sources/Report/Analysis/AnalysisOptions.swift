@@ -19,6 +19,8 @@ package struct AnalysisOptions {
   package var input: PipeSource = PipeSource()
   /// Whether an env file that a single bundle lacks is looked for beside it.
   package var looksBesideBundle: Bool = false
+  /// Whether a service that has just started counts as starting; a loop that follows it need not.
+  package var judgesStarts: Bool = true
   /// Is called from the reading threads after each block of a log.
   package var progress: (@Sendable (ReadingProgress.Step) -> Void)?
   package var isCancelled: @Sendable () -> Bool = { false }

@@ -18,11 +18,14 @@ package struct TriageConclusion {
   let knowledge: TriageKnowledge
   /// The cause or service whose judgement `--explain` asks for.
   private let explained: String?
+  /// Whether a service that has just started counts as starting.
+  private let judgesStarts: Bool
 
   var library: RuleLibrary { knowledge.library }
 
-  package init(_ knowledge: TriageKnowledge, explained: String? = nil) {
+  package init(_ knowledge: TriageKnowledge, explained: String? = nil, judgesStarts: Bool = false) {
     self.knowledge = knowledge
+    self.judgesStarts = judgesStarts
     self.explained = explained
   }
 
@@ -79,7 +82,8 @@ package struct TriageConclusion {
     let rules = library.endings.merging(stack.product.resolutionRules, uniquingKeysWith: +)
     let signatures = FindingSymptoms(
       stack.findings, rules: rules, causes: knowledge.causes, ignored: stack.ignored)
-    return StackTimelines(stack, analyzer: knowledge.logAnalyzer, signatures: signatures)
+    return StackTimelines(
+      stack, analyzer: knowledge.logAnalyzer, signatures: signatures, judgesStarts: judgesStarts)
   }
 
   /// The findings that still count, with what the stack model and the product say about them.

@@ -100,8 +100,10 @@ package struct TriageRun {
     if let chosen { evidence.selectHistory(by: chosen) }
     if let until = evidence.selection?.until { evidence.dropWhatFollows(until) }
     evidence.notices += chosen?.notices ?? []
-    var outcome = TriageConclusion(knowledge, explained: options.explained)
-      .outcome(of: evidence, pass, product: product, novelty: novelty)
+    var outcome = TriageConclusion(
+      knowledge, explained: options.explained, judgesStarts: options.judgesStarts
+    )
+    .outcome(of: evidence, pass, product: product, novelty: novelty)
     (outcome.containers, outcome.checks) = (inspections, evidence.engine.checks.values)
     outcome.planned = evidence.workspace?.planned
     outcome.workspace = evidence.workspace

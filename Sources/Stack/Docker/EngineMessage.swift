@@ -12,6 +12,12 @@ package struct EngineMessage: Equatable, Sendable {
     case variableNotSet(String)
   }
 
+  /// What `docker compose up` says that it does.
+  package enum Step: Equatable, Sendable {
+    case started(container: String)
+    case attached, stopping
+  }
+
   var meaning: Meaning
   /// The service or container that the line names; empty when it names none.
   package var name: String
@@ -62,6 +68,14 @@ package struct EngineMessage: Equatable, Sendable {
   package static func isProgress(_ line: ArraySlice<UInt8>) -> Bool {
     let text = plainText(of: line)
     return captures("started", in: text) ?? captures("progress", in: text) != nil
+  }
+
+  /// The step that a line of Compose announces; nil for any other line.
+  package static func step(in line: String) -> Step? {
+    let text = plainText(of: ArraySlice(line.utf8))
+    if let name = captures("started", in: text)?.first { return .started(container: name) }
+    if captures("attached", in: text) != nil { return .attached }
+    return captures("stopping", in: text) == nil ? nil : .stopping
   }
 
   private static func plainText(of line: ArraySlice<UInt8>) -> String {

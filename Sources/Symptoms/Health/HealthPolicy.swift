@@ -115,6 +115,10 @@ package enum HealthPolicy {
   ///
   /// `No such file or directory` before 200 lines of `handled order` stopped nothing.
   package static let manyRecords = 100
+  /// The time for which a service must run before it counts as healthy, as for `--wait`.
+  ///
+  /// Most programs that cannot start crash sooner.
+  static let settleTime = 5.0
   /// The time for which services may wait for each other at startup without a fault.
   ///
   /// A client logs `database not ready, retrying` while PostgreSQL initializes.

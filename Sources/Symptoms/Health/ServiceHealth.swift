@@ -5,6 +5,18 @@ package import Findings
 ///
 /// Each step of the analysis adds what it knows, and none changes what an earlier one has found.
 package struct ServiceHealth: Equatable, Sendable {
+  /// What keeps the start of a service from being over.
+  package enum StartPhase: Sendable {
+    /// It has run for too short a time.
+    case young
+    /// It does not accept connections yet.
+    case opening
+    /// It could not connect to a server that is starting.
+    case waitingForServer
+    /// Its health check, its log or a crash before this run shows that the start goes on.
+    case preparing
+  }
+
   /// What its timeline shows.
   let ownStatus: ServiceStatus
   /// One for each symptom of the timeline, in its order.
@@ -17,6 +29,10 @@ package struct ServiceHealth: Equatable, Sendable {
   package let isDead: Bool
   /// Whether its leading symptom is a failure to reach another service.
   package let blamesPeer: Bool
+  /// Nil once it has finished starting, and where the input does not show that.
+  package let start: StartPhase?
+  /// Whether it has failed to connect only while a server was starting; nil if it never failed to.
+  package let missedOnlyStartingServers: Bool?
   /// Its last crashes or series of errors that are over.
   @Indirect package private(set) var pastTrouble: Incident?
   /// The root of the incident that the service takes part in.

@@ -14,6 +14,7 @@ package struct ServiceStates {
     var activity = StackActivity(timelines, now: now, outages: work.map(\.outage))
     for timeline in timelines {
       activity.startWaits[timeline.name] = StartWait(of: timeline, in: activity)
+      activity.runStarts[timeline.name] = RunStart(of: timeline, in: activity)
     }
     for period in work {
       guard let line = period.leadingLine, let front = period.service(period.outage.front),
@@ -41,7 +42,8 @@ package struct ServiceStates {
         ownStatus: status, symptoms: facts.decisions, isDown: facts.hasCrashed || facts.isDown,
         isLooping: facts.hasCrashed && facts.isLooping && facts.startError == nil,
         isDead: facts.isDead, blamesPeer: facts.leadingSymptom?.isAboutPeer == true,
-        pastTrouble: facts.pastTrouble)
+        start: facts.startPhase(in: status.state),
+        missedOnlyStartingServers: facts.missedOnlyStartingServers, pastTrouble: facts.pastTrouble)
       if status.state.isTrouble { troubled.append(TroubledService(facts, status)) }
     }
   }

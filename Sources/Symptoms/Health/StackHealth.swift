@@ -7,6 +7,9 @@ package struct SymptomDecision: Equatable, Sendable {
   package let rule: String
   /// The row of `RecoveryTable`, if its work succeeds again.
   package var proof: String?
+
+  /// Whether it only shows that a server has not finished starting.
+  package var awaitsServer: Bool { rule == SymptomTable.serverStartingRule }
 }
 
 /// Where each fault begins, and which services only follow from it.
@@ -33,6 +36,9 @@ package struct StackHealth: Equatable, Sendable {
       case .interruption: interruptions.append(RootSearch.incident(of: period))
       case .ongoing where services[period.outage.front]?.status.state.isTrouble == true:
         open.append(period)
+      case .ongoing where services[period.outage.front]?.start == .waitingForServer:
+        // Once the server has started, the period is an interruption or a fault.
+        continue
       case .ongoing, .over:
         past.insert(contentsOf: period.endedFaults.reversed().map(RootSearch.incident), at: 0)
       }

@@ -153,6 +153,8 @@ def walk(image: str) -> None:
         check_view()
         start(image, 8000)
         terminal.expect("HEALTHY|RECOVERED")
+        # The lines may show the recovery while the new container still counts as starting.
+        shell('"$LOGTRIAGE" --no-remember')
         assert re.search("HEALTHY|RECOVERED", terminal.interrupt(status=0)), terminal.text
         assert "Kx93" not in terminal.text, terminal.text
 

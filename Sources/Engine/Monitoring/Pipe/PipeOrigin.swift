@@ -17,6 +17,8 @@ package final class PipeOrigin: Sendable {
   private let recorded = Mutex<ProjectHistory?>(nil)
   private let thread = Mutex<Background<Void>?>(nil)
   private let isStopped = Atomic(false)
+  /// The line that shows it may leave the window.
+  private let wasAttached = Atomic(false)
 
   package init(_ project: ProjectChoice, _ environment: [String: String]) {
     (self.project, self.environment) = (project, environment)
@@ -26,11 +28,30 @@ package final class PipeOrigin: Sendable {
 
   /// The project's name, once lines have proven it; until then, each call asks the engine.
   package func provenName() -> String? {
-    let sample = window.withLock { $0.bytes }
-    return proven.withLock {
-      $0 = $0 ?? name(writing: sample)
+    proven.withLock {
+      $0 = $0 ?? name(writing: newestLines)
       return $0
     }
+  }
+
+  /// Whether the pipe carries the output of `docker compose up`.
+  package var isStart: Bool {
+    wasAttached.load(ordering: .relaxed) || newestLines.compose?.isStart == true
+  }
+
+  /// Whether `docker compose up` has stopped the stack, or does so because of an interruption.
+  ///
+  /// The state of the containers then says nothing about a fault.
+  package func isStackStopped(isInterrupted: Bool) -> Bool {
+    let compose = newestLines.compose
+    return compose?.hasStoppedStack == true
+      || isInterrupted && wasAttached.load(ordering: .relaxed)
+  }
+
+  private var newestLines: PipedLines {
+    let lines = PipedLines(window.withLock { $0.bytes })
+    if lines.compose?.isAttached == true { wasAttached.store(true, ordering: .relaxed) }
+    return lines
   }
 
   /// Nil until the project is proven and followed.
@@ -77,12 +98,16 @@ package final class PipeOrigin: Sendable {
     }
   }
 
-  private func name(writing sample: [UInt8]) -> String? {
+  private func name(writing lines: PipedLines) -> String? {
     let program = DockerProgram(environment: environment)
     let listed = (try? program.containers()) ?? []
     guard let name = project.name(among: listed, environment) else { return nil }
     let own = listed.filter { $0.project == name && !$0.isOneOff }
-    let isProven = PipedLines(sample).are(of: own, upTo: start) {
+    if let compose = lines.compose {
+      guard compose.hasOnlyErrors(shownBy: own) else { return nil }
+      if compose.isAbout(own, within: Timestamp.systemTime.seconds(since: start)) { return name }
+    }
+    let isProven = lines.are(of: own, upTo: start) {
       (try? program.query(.logs($0.id, since: nil, tail: 5000, isFollowed: false))) ?? []
     }
     return isProven ? name : nil

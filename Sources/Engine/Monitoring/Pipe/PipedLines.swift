@@ -14,6 +14,8 @@ struct PipedLines {
 
   /// By compose's prefix; nil for a log without one.
   private var logs: [String?: [Line]]
+  /// Nil unless Compose itself has written to the pipe.
+  let compose: ComposeUpOutput?
 
   /// How many lines of each container are compared.
   private static let maxLines = 200
@@ -22,9 +24,9 @@ struct PipedLines {
     let whole = bytes[..<(bytes.lastIndex(of: UInt8(ascii: "\n")) ?? 0)]
     logs = Self.lines(of: Array(whole)).mapValues { $0.suffix(Self.maxLines) }
     // Between prefixed lines, the others are compose's own.
-    let own = logs.count > 1 ? logs.removeValue(forKey: nil) : nil
-    // Ctrl-C makes `compose up` stop the stack, whose state then says nothing about the fault.
-    if own?.contains(where: { $0.text.hasPrefix("Attaching to ") }) == true { logs = [:] }
+    let own = ComposeUpOutput(logs[nil]?.map(\.text) ?? [])
+    compose = logs.count > 1 || own.isStart || own.hasStoppedStack ? own : nil
+    if compose != nil { logs[nil] = nil }
   }
 
   /// Whether each log of the pipe is that of one of the containers, at least up to a time.

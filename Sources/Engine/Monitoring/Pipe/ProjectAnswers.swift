@@ -102,8 +102,10 @@ struct ProjectAnswers {
     }
     latest = result
     discarded = 0
-    let isBroken =
-      lines?.isBroken == true || result.value.reading?.outcome.report.assessment.isBroken == true
-    analysis.schedule(after: result, pause: isBroken ? Self.pause.broken : Self.pause.well)
+    let assessment = result.value.reading?.outcome.report.assessment
+    let mayChangeSoon =
+      lines?.isBroken == true || assessment?.isBroken == true
+      || assessment?.starts.all.isEmpty == false
+    analysis.schedule(after: result, pause: mayChangeSoon ? Self.pause.broken : Self.pause.well)
   }
 }

@@ -32,6 +32,9 @@ extension OptionSyntax {
     name: "--no-remember",
     summary: "do not save or use known good configurations and earlier incidents")
 
+  static let noWait: OptionSyntax = OptionSyntax(
+    name: "--no-wait", summary: "do not wait up to 15 seconds for services that are starting")
+
   static let confirmation: OptionSyntax = OptionSyntax(
     name: "--yes", summary: "make the changes (default: only show what would be done)")
 

@@ -32,9 +32,9 @@ extension CommandWords {
 }
 
 extension RunningStack {
-  /// The containers that some words name; nil also if the engine fails, since they may be missing files.
+  /// The containers that some words name; nil also without a client, since they may be missing files.
   ///
-  /// - Throws: That the user has no permission to ask the engine.
+  /// - Throws: Why the engine cannot be asked.
   static func find(_ words: [String], _ terminal: Terminal) throws(DockerProgram.Failure)
     -> RunningStack?
   {
@@ -42,8 +42,14 @@ extension RunningStack {
       return try RunningStack(named: words, terminal.environment)
     } catch {
       // A word with an ending, such as `app.log`, more likely names a file.
-      if error.isDenied, !words.contains(where: { $0.contains(".") }) { throw error }
-      return nil
+      guard let outage = error.outage, outage.kind != .noClient,
+        !words.contains(where: { word in word.contains(".") })
+      else { return nil }
+      guard !error.isDenied else { throw error }
+      let names = words.map { word in "`\(word)`" }.joined(separator: " ")
+      let reason =
+        "\(outage.headline), so \(names) cannot be looked up as a container. \(outage.advice)."
+      throw DockerProgram.Failure(reason: reason, outage: outage)
     }
   }
 }

@@ -47,6 +47,7 @@ struct AnalyzeCommand: Command {
         name: "--wait", value: .text("TIME"),
         summary: "wait until the running stack is healthy (status 0), keeps failing, or TIME "
           + "is over (status 1); default 2m", impliedValue: "2m"),
+      .noWait,
       .ignore,
       OptionSyntax(
         name: "--explain", value: .text("NAME"),
@@ -84,6 +85,9 @@ struct AnalyzeCommand: Command {
     timeout = words["--wait"].flatMap(WaitTime.seconds)
     if words.has("--wait"), timeout == nil {
       throw UsageError("--wait needs a time such as 90s or 5m")
+    }
+    if words.has("--wait"), words.has("--no-wait") {
+      throw UsageError("--wait and --no-wait exclude each other")
     }
     input = try AnalyzeInput.of(paths, terminal, options: ProjectChoice.Options(words))
     if case .paths = input, timeout != nil {
@@ -137,8 +141,7 @@ struct AnalyzeCommand: Command {
     _ stack: RunningStack, orElse composeFile: String?, _ terminal: Terminal
   ) -> Outcome {
     guard let timeout else { return run(stack, orElse: composeFile, terminal) }
-    var wait = StackWait(timeout: timeout)
-    let result = wait.run(stack, knowledge, terminal.environment)
+    let result = waitForHealth(of: stack, timeout: timeout, terminal.environment)
     var outcome = run(stack, orElse: composeFile, terminal)
     if result == .timedOut {
       outcome.errors += "error: the stack was not healthy after \(Int(timeout)) s\n"
@@ -150,25 +153,38 @@ struct AnalyzeCommand: Command {
     return outcome
   }
 
+  private func waitForHealth(
+    of stack: RunningStack, timeout: Double, _ environment: [String: String]
+  ) -> StackWait.Result {
+    var stack = stack
+    stack.acceptsUnstarted = false
+    let silent = Terminal(environment: environment, outputIsTerminal: false)
+    var wait = StackWait(until: .health(timeout: timeout))
+    return wait.run {
+      try? knowledge.analyze([.collected(stack.collect())], terminal: silent)
+    } assessment: { reading in
+      reading?.outcome.report.assessment
+    }.result
+  }
+
   private func run(
     _ stack: RunningStack, orElse composeFile: String?, _ terminal: Terminal
   ) -> Outcome {
     do {
-      return deliver(try reading(of: stack, terminal).reviewed(terminal.environment), terminal)
+      let reading = try reading(of: stack, awaitsStart: timeout == nil, terminal)
+      return deliver(reading.reviewed(terminal.environment), terminal)
     } catch {
       guard let composeFile, let error = error as? DockerProgram.Failure else {
         return Self.outcome(of: error)
       }
-      var outcome = run(paths: [composeFile], terminal)
-      outcome.errors += "warning: only \(composeFile) was read: \(error.reason)\n"
+      var outcome = run(paths: [composeFile], despite: error, terminal)
       outcome.status = ExitStatus.incomplete.rawValue
       return outcome
     }
   }
 
-  /// Collects and analyses running containers.
-  func reading(of stack: RunningStack, history: ProjectHistory? = nil, _ terminal: Terminal) throws
-    -> BundleReading
+  private func look(at stack: RunningStack, history: ProjectHistory?, _ terminal: Terminal) throws
+    -> (reading: BundleReading, problems: [String])
   {
     let canStream = analysis.selection == nil && analysis.baseline == nil
     var collected = try stack.collect(
@@ -178,12 +194,24 @@ struct AnalyzeCommand: Command {
     var analysis = analysis
     // For a running stack, relative times count from now.
     analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
-    var reading = try knowledge.analyze([.collected(collected)], analysis, terminal: terminal)
+    let reading = try knowledge.analyze([.collected(collected)], analysis, terminal: terminal)
+    return (reading, collected.problems)
+  }
+
+  /// Collects and analyses running containers; with `awaitsStart`, once they have started.
+  func reading(
+    of stack: RunningStack, history: ProjectHistory? = nil, awaitsStart: Bool, _ terminal: Terminal
+  ) throws -> BundleReading {
+    // After Ctrl-C, nobody wants to wait for a model.
+    let last = try terminal.afterStart(isAwaited: awaitsStart, reportsAtInterruption: ask == nil) {
+      try look(at: stack, history: history, $0)
+    }
+    var reading = last.reading
     reading.learnOtherSecrets = { history?.learn(into: &$0) }
     // A part of the logs may hide the end of a fault.
     if analysis.selection == nil { reading.keepIncidents(terminal.environment) }
     // A request that a node left unanswered is evidence, which the report states itself.
-    reading.outcome.notices += collected.problems.filter {
+    reading.outcome.notices += last.problems.filter {
       !$0.hasPrefix("api/") || $0.contains("/not-asked")
     }
     let repair = analysis.selection == nil ? reading.trackRepair(terminal.environment) : nil
@@ -198,7 +226,12 @@ struct AnalyzeCommand: Command {
     return reading
   }
 
-  private func run(paths: [String], _ terminal: Terminal) -> Outcome {
+  /// Analyses saved input; `failure` is why a compose file is read in place of its containers.
+  private func run(
+    paths: [String], despite failure: DockerProgram.Failure? = nil, _ terminal: Terminal
+  ) -> Outcome {
+    let warning = failure.map { "only \(paths[0]) was read: \($0.reason)" }
+    let warnings = [warning].compactMap(\.self).warningLines
     if paths.contains("-"), terminal.inputIsTerminal {
       CommandLineProgram.writeError("reading from standard input; press Ctrl-D to finish\n")
     }
@@ -208,10 +241,15 @@ struct AnalyzeCommand: Command {
         ? SavedLogProject.sources(paths, terminal.environment) : paths.map(EvidenceSource.path)
       var analysis = analysis
       analysis.looksBesideBundle = true
-      let reading = try knowledge.analyze(sources, analysis, terminal: terminal)
-      return deliver(reading, of: paths, terminal)
+      var reading = try knowledge.analyze(sources, analysis, terminal: terminal)
+      let isTold = failure.map { reading.lead(with: $0) } ?? false
+      var outcome = deliver(reading, of: paths, terminal)
+      if !isTold { outcome.errors += warnings }
+      return outcome
     } catch {
-      return error.outcome
+      var outcome = error.outcome
+      outcome.errors += warnings
+      return outcome
     }
   }
 

@@ -10,6 +10,7 @@ import Platform
 import Redaction
 import Rendering
 import ReportModel
+import Synchronization
 
 /// `analyze` of standard input, which may never end, and may come from this folder's project.
 struct PipeAnalysis: Sendable {
@@ -22,6 +23,17 @@ struct PipeAnalysis: Sendable {
   private let showsAnswers: Bool
   /// Nil where the terminal cannot move its cursor, or another program writes to it.
   private let screen: PipeScreen?
+  private let lastFault = LastFault()
+
+  /// The last analysis of the project while the pipe was followed, if that has found a fault.
+  private final class LastFault: Sendable {
+    /// The threads only read it.
+    struct Shared: @unchecked Sendable {
+      let reading: BundleReading
+    }
+
+    let analysis = Mutex<Shared?>(nil)
+  }
 
   /// Prepares the analysis; `configured` applies the command's options to a running stack.
   init(
@@ -68,7 +80,7 @@ struct PipeAnalysis: Sendable {
   func run() throws(AnalysisError) -> CommandLineProgram.Outcome {
     let watch = showsAnswers ? makeWatch() : nil
     let piped = try read(watch)
-    let project = project(context.terminal)
+    let project = finalProject()
     var reading = project ?? piped
     let shown = watch?.notes(beside: reading.outcome.report.assessment) ?? []
     reading.outcome.report.notes += shown
@@ -112,12 +124,33 @@ struct PipeAnalysis: Sendable {
       paths.map(EvidenceSource.path), analysis, terminal: terminal, yieldsToAnswers: showsAnswers)
   }
 
+  private var isStackStopped: Bool {
+    origin?.isStackStopped(isInterrupted: context.isInterrupted()) == true
+  }
+
+  /// The analysis of the project for the report; of a stack that Compose has stopped, the last before.
+  private func finalProject() -> BundleReading? {
+    guard !isStackStopped else { return lastFault.analysis.withLock { $0 }?.reading }
+    return project(context.terminal, awaitsStart: origin?.isStart == true)
+  }
+
+  /// The analysis of the project for an answer while the pipe is followed.
+  private func followedProject(_ terminal: Terminal) -> BundleReading? {
+    guard !isStackStopped, let reading = project(terminal, awaitsStart: false), !isStackStopped
+    else { return nil }
+    let isBroken = reading.outcome.report.assessment.isBroken
+    let shared = isBroken ? LastFault.Shared(reading: reading) : nil
+    lastFault.analysis.withLock { $0 = shared }
+    return reading
+  }
+
   /// The analysis of the folder's project; nil unless the pipe is proven to come from it.
-  private func project(_ terminal: Terminal) -> BundleReading? {
-    guard let stack, let name = origin?.provenName(),
-      var reading = try? command.reading(of: stack, history: origin?.history, terminal),
+  private func project(_ terminal: Terminal, awaitsStart: Bool) -> BundleReading? {
+    guard let stack, let origin, let name = origin.provenName(),
+      var reading = try? command.reading(
+        of: stack, history: origin.history, awaitsStart: awaitsStart, terminal),
       // An engine that does not answer must not hide what the pipe shows.
-      !reading.outcome.containers.isEmpty, !reading.outcome.logs.isEmpty
+      !reading.outcome.containers.isEmpty, !reading.outcome.logs.isEmpty || origin.isStart
     else { return nil }
     reading.outcome.report.notes.append(
       "Used the files and containers of project \"\(name)\" too (disable with --no-project).")
@@ -132,7 +165,7 @@ struct PipeAnalysis: Sendable {
     command.ask = nil
     terminal.errorsAreTerminal = false
     return PipeWatch(command.loading, context.environment, origin: origin) { [terminal] in
-      project(terminal)
+      followedProject(terminal)
     } show: { [command, terminal] reading in
       // Ctrl-C also ends the commands that were asking the engine.
       guard !context.isInterrupted() else { return }

@@ -39,6 +39,7 @@ struct FixCommand: Command {
           "how long to wait for the result (default: 60, and up to 300 while a service starts)"),
       .exec,
       .noRemember,
+      .noWait,
       OptionSyntax(name: "--no-redact", summary: "print passwords and keys in diffs and commands"),
       .patterns,
       .ignore,

@@ -116,57 +116,95 @@ struct FixSource {
   }
 
   /// Analyses the input; the review asks the engine what the remedies would change besides.
-  func diagnose(isReviewed: Bool, adding logs: [EvidenceSource] = []) throws(FixFailure)
-    -> FixDiagnosis
+  ///
+  /// It waits for services that are starting, unless it follows a repair, which watches its own starts.
+  func diagnose(isReviewed: Bool, followsRepair: Bool = false, adding logs: [EvidenceSource] = [])
+    throws(FixFailure) -> FixDiagnosis
   {
     switch input {
     case .paths(let paths):
-      return try diagnose(SavedLogProject.sources(paths, terminal.environment), isRunning: false)
+      let sources = SavedLogProject.sources(paths, terminal.environment)
+      return diagnosis(of: try reading(of: sources, terminal), isRunning: false)
     case .running(var stack, _):
       stack.allowsExec = allowsExec
       if isReviewed { stack.checkSeconds = Self.checkSeconds }
-      var collected: CollectedStack
-      do {
-        // While a repair waits, a line of progress would overwrite its question.
-        defer { if isReviewed { terminal.showProgress("") } }
-        collected =
-          try isReviewed ? stack.collect(progress: terminal.showProgress) : stack.collect()
-      } catch {
-        guard let fallback else { throw FixFailure(reason: error.reason) }
-        return try diagnose(fallback.map(EvidenceSource.path), isRunning: false)
+      var isRunning = true
+      let last = try terminal.afterStart(isAwaited: !followsRepair) {
+        terminal throws(FixFailure) in
+        let collected = collect(stack, isReviewed: isReviewed, terminal)
+        isRunning = (try? collected.get()) != nil
+        return try look(at: collected, adding: logs, judgesStarts: !followsRepair, terminal)
       }
-      // A restart silences many faults, so what a repair sees while it waits is no good state.
-      if !isReviewed { collected.remember = nil }
-      let diagnosis = try diagnose(
-        [.collected(collected)] + logs, isRunning: true, isReviewed: isReviewed)
+      let diagnosis = diagnosis(
+        of: last.reading, isRunning: isRunning, isReviewed: isReviewed && isRunning)
       // Without the engine's description of the containers, no repair can be planned.
-      guard !diagnosis.containers.isEmpty || collected.problems.isEmpty else {
-        throw FixFailure(reason: collected.problems.joined(separator: "; "), kind: .unavailable)
+      guard !diagnosis.containers.isEmpty || last.problems.isEmpty else {
+        throw FixFailure(reason: last.problems.joined(separator: "; "), kind: .unavailable)
       }
       return diagnosis
     }
   }
 
-  private func diagnose(
-    _ sources: [EvidenceSource], isRunning: Bool, isReviewed: Bool = false
-  ) throws(FixFailure) -> FixDiagnosis {
+  private func collect(_ stack: RunningStack, isReviewed: Bool, _ terminal: Terminal)
+    -> Result<CollectedStack, DockerProgram.Failure>
+  {
+    // While a repair waits, a line of progress would overwrite its question.
+    defer { if isReviewed { terminal.showProgress("") } }
     do {
-      var options = AnalysisOptions()
-      options.looksBesideBundle = looksBesideBundle
-      var reading = try knowledge.analyze(sources, options, terminal: terminal)
-      if isReviewed { reading.keepIncidents(terminal.environment) }
-      reading.offerSafeguards()
-      if isReviewed { reading.reviewRemedies(terminal.environment, isStrict: true) }
-      var diagnosis = FixDiagnosis(reading, isRunning: isRunning, redacts: redacts)
-      diagnosis.untrusted = knowledge.untrustedCauses(among: diagnosis.assessment.causes)
-      (diagnosis.accepted, diagnosis.consent) = (accepted, consent)
-      diagnosis.options = planOptions + (isRunning ? ruleOptions : [])
-      if isReviewed { reading.trackRepair(terminal.environment) }
-      if isReviewed { diagnosis.unfinished = reading.unfinishedRepair(terminal.environment) }
-      return diagnosis
+      var collected =
+        try isReviewed ? stack.collect(progress: terminal.showProgress) : stack.collect()
+      // A restart silences many faults, so what a repair sees while it waits is no good state.
+      if !isReviewed { collected.remember = nil }
+      return .success(collected)
+    } catch {
+      return .failure(error)
+    }
+  }
+
+  /// Analyses the containers, or else the files that stand in for them.
+  private func look(
+    at collected: Result<CollectedStack, DockerProgram.Failure>, adding logs: [EvidenceSource],
+    judgesStarts: Bool, _ terminal: Terminal
+  ) throws(FixFailure) -> Terminal.Look {
+    switch collected {
+    case .success(let stack):
+      let sources = [.collected(stack)] + logs
+      return (try reading(of: sources, judgesStarts: judgesStarts, terminal), stack.problems)
+    case .failure(let failure):
+      guard let fallback else { throw FixFailure(reason: failure.reason) }
+      var files = try reading(of: fallback.map(EvidenceSource.path), terminal)
+      files.lead(with: failure)
+      return (files, [])
+    }
+  }
+
+  private func reading(
+    of sources: [EvidenceSource], judgesStarts: Bool = true, _ terminal: Terminal
+  ) throws(FixFailure) -> BundleReading {
+    var options = AnalysisOptions()
+    options.looksBesideBundle = looksBesideBundle
+    options.judgesStarts = judgesStarts
+    do {
+      return try knowledge.analyze(sources, options, terminal: terminal)
     } catch {
       let reason = error.messages.joined(separator: "; ")
       throw FixFailure(reason: reason, kind: error.status == .usage ? .usage : .unavailable)
     }
+  }
+
+  private func diagnosis(of analysed: BundleReading, isRunning: Bool, isReviewed: Bool = false)
+    -> FixDiagnosis
+  {
+    var reading = analysed
+    if isReviewed { reading.keepIncidents(terminal.environment) }
+    reading.offerSafeguards()
+    if isReviewed { reading.reviewRemedies(terminal.environment, isStrict: true) }
+    var diagnosis = FixDiagnosis(reading, isRunning: isRunning, redacts: redacts)
+    diagnosis.untrusted = knowledge.untrustedCauses(among: diagnosis.assessment.causes)
+    (diagnosis.accepted, diagnosis.consent) = (accepted, consent)
+    diagnosis.options = planOptions + (isRunning ? ruleOptions : [])
+    if isReviewed { reading.trackRepair(terminal.environment) }
+    if isReviewed { diagnosis.unfinished = reading.unfinishedRepair(terminal.environment) }
+    return diagnosis
   }
 }

@@ -44,7 +44,7 @@ final class LocalRepairSite: RepairSite {
   func resolvedPath(of path: String) -> String? { project.resolvedPath(of: path) }
 
   func diagnose(isTrial: Bool) throws(FixFailure) -> FixDiagnosis {
-    try source.diagnose(isReviewed: !isTrial)
+    try source.diagnose(isReviewed: !isTrial, followsRepair: true)
   }
 
   func review(_ remedy: Remedy) throws(FixFailure) -> Remedy {

@@ -10,7 +10,7 @@ import ReportModel
 
 extension MCPTool {
   static let diagnose = MCPTool("diagnose") { call in
-    try ToolTarget(call["target"], call).read { reading in
+    try ToolTarget(call["target"], call).read(awaitsStart: true) { reading in
       var answer = ToolAnswer(sections: [report(reading)], budget: 2800)
       answer.sections.append(changes(in: reading.report, missingFrom: answer.text))
       if let cause = reading.report.assessment.causes.first, cause.confidence != .confirmed {

@@ -74,7 +74,9 @@ struct ToolTarget {
   }
 
   /// Analyses the target as `analyze` does; the folder of a project means its containers, if any.
-  func read(_ body: (inout Reading) throws -> ToolAnswer) throws -> ToolAnswer {
+  func read(awaitsStart: Bool = false, _ body: (inout Reading) throws -> ToolAnswer) throws
+    -> ToolAnswer
+  {
     let terminal = call.commandContext.terminal
     let knowledge = try TriageKnowledge(
       terminal.environment, adding: call.options.all("--patterns"),
@@ -83,11 +85,15 @@ struct ToolTarget {
     if !isInsideFolders {
       warnings.append("the project's files are outside of the server's folders and were not read")
     }
-    func answer(_ live: CollectedStack?) throws -> ToolAnswer {
-      let sources =
-        live.map { [EvidenceSource.collected($0)] }
-        ?? SavedLogProject.sources([operand], terminal.environment, in: operand.folderPrefix)
-      var bundle = try knowledge.analyze(sources, terminal: terminal)
+    func answer(_ live: Terminal.Look?, despite failure: DockerProgram.Failure? = nil) throws
+      -> ToolAnswer
+    {
+      var bundle =
+        try live?.reading
+        ?? knowledge.analyze(
+          SavedLogProject.sources([operand], terminal.environment, in: operand.folderPrefix),
+          terminal: terminal)
+      if let failure { bundle.lead(with: failure) }
       if live != nil { bundle.keepIncidents(terminal.environment) }
       if live != nil, isInsideFolders {
         bundle.reviewRemedies(terminal.environment, isStrict: false)
@@ -119,14 +125,18 @@ struct ToolTarget {
     (running.allowsExec, running.acceptsUnstarted) = (call.options.has("--exec"), isDefault)
     // An assistant cannot look for itself, so a busy host must not cut the checks short.
     running.checkSeconds = 20
-    let collected: CollectedStack
+    let live: Terminal.Look
     do {
-      collected = try running.collect(analysingBy: Background { knowledge })
-    } catch {
-      guard stack == nil else { throw error }
-      warnings.append("only files were read: the engine shows no container of this folder")
-      return try answer(nil)
+      live = try terminal.afterStart(isAwaited: awaitsStart) { terminal in
+        let collected = try running.collect(analysingBy: Background { knowledge })
+        let reading = try knowledge.analyze([.collected(collected)], terminal: terminal)
+        return (reading, collected.problems)
+      }
+    } catch let failure as DockerProgram.Failure where stack == nil {
+      let reason = failure.outage?.headline ?? "the engine shows no container of this folder"
+      warnings.append("only files were read: \(reason)")
+      return try answer(nil, despite: failure)
     }
-    return try answer(collected)
+    return try answer(live)
   }
 }

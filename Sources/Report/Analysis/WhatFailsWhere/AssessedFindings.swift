@@ -47,6 +47,7 @@ struct AssessedFindings {
       default: break
       }
     }
+    addWaitsForServers()
     addFailures(places)
     for incident in health.incidents { addLine(ofServerIn: incident) }
     addIgnoredSettings()
@@ -134,6 +135,27 @@ struct AssessedFindings {
       // That a peer came up stays true, and ends the cause of the wait.
       if finding.severity >= .warning || finding.kind == .api { ended.insert(finding) }
     }
+  }
+
+  /// Keeps the errors that a client gets from a starting server from proving a cause.
+  private mutating func addWaitsForServers() {
+    let waiting = health.services.filter { _, service in
+      service.start == .waitingForServer && service.status.state == .starting
+    }
+    for finding in all.all where finding.severity >= .warning && !finding.isLiveCheck {
+      guard [.log, .container].contains(finding.kind), waiting[finding.service ?? ""] != nil else {
+        continue
+      }
+      background.insert(finding)
+    }
+    // It refutes a cause in the whole stack, so no client may have another connection error.
+    let clients = health.services.compactMapValues(\.missedOnlyStartingServers)
+    guard !clients.values.contains(false), let client = clients.keys.min() else { return }
+    all.insert(
+      Finding(
+        id: "container/peer-was-starting", kind: .container, severity: .neutral,
+        title: "It failed to connect only while the service was starting", subject: .service(client)
+      ))
   }
 
   /// Adds the findings that come from the health table itself, and chooses the decisive lines.

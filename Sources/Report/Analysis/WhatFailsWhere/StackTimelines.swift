@@ -36,7 +36,9 @@ final class StackTimelines {
   private let inspections: [String: ContainerInspection]
   private let composed: [String: ComposeService]
 
-  init(_ stack: ExaminedStack, analyzer: LogAnalyzer, signatures: FindingSymptoms) {
+  init(
+    _ stack: ExaminedStack, analyzer: LogAnalyzer, signatures: FindingSymptoms, judgesStarts: Bool
+  ) {
     let (evidence, pass, findings) = (stack.evidence, stack.pass, stack.findings)
     let clusterNodes = stack.clusterNodes
     let engine = evidence.engine
@@ -128,6 +130,8 @@ final class StackTimelines {
       if timeline.isAccepted { accepted.insert(name) }
       timelines.append(timeline)
     }
+    // Without the engine's clock, the last start would always seem to be the present.
+    if judgesStarts, evidence.now != nil { addStartSigns() }
     timelines.markUnservedClients()
     for standstill in Standstill.all(in: engine, model) { add(standstill) }
     for service in MeasuredContainer.all(in: engine) { addLeak(of: service, findings) }
@@ -141,6 +145,17 @@ final class StackTimelines {
     }
     if evidence.selection == nil, let departure = evidence.workspace?.difference?.departure {
       add(departure)
+    }
+  }
+
+  private func addStartSigns() {
+    let checked = evidence.engine.startSigns
+    let clients = timelines.prefix(ServicePlaces.maxServices).map(\.name)
+    let addressed = Set(clients.flatMap { name in model.servers(of: name).subtracting([name]) })
+    for (index, timeline) in timelines.enumerated() where timeline.container != nil {
+      var signs = checked[timeline.name] ?? ServiceTimeline.StartSigns()
+      signs.isAddressed = addressed.contains(timeline.name)
+      timelines[index].startSigns = signs
     }
   }
 

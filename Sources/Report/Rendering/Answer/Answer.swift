@@ -99,6 +99,7 @@ struct Answer {
 
   /// What to do if whole logs show neither a fault nor that the stack works.
   private static func stepAfterInconclusiveLogs(_ report: TriageReport) -> [Remark] {
+    if let step = report.assessment.nextStep { return [Remark(label: .next, text: step)] }
     guard report.assessment.verdict == .unknown, report.selection == nil,
       report.assessment.caveats.isEmpty,
       !report.coverage.contains(Coverage("inspect", .present))
@@ -116,7 +117,9 @@ struct Answer {
     let services = report.assessment.services
     let needed = Set(services.filter { named.contains($0.name) }.flatMap(\.dependsOn))
     let others = services.filter { service in
-      let isAwaited = service.state == .starting && needed.contains(service.name)
+      let isAwaited =
+        service.state == .starting && needed.contains(service.name)
+        && !report.assessment.starts.young.contains(service.name)
       return (isAwaited || [.failing, .suspect, .stopped].contains(service.state))
         && !named.contains(service.name)
     }

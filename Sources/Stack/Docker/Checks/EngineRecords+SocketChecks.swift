@@ -1,5 +1,6 @@
 import Basics
 import Findings
+package import Health
 
 extension EngineRecords {
   /// The sockets of each service that has finished starting and listens at all.
@@ -19,6 +20,23 @@ extension EngineRecords {
     for (container, check) in checked {
       guard let sockets = check.listeners else { continue }
       result[container.service] = result[container.service] == true || !sockets.isEmpty
+    }
+    return result
+  }
+
+  /// What the checks show about the start of each service whose sockets were read.
+  package var startSigns: [String: ServiceTimeline.StartSigns] {
+    var result: [String: ServiceTimeline.StartSigns] = [:]
+    for (container, check) in checked {
+      guard let sockets = check.listeners else { continue }
+      let published = container.publishedPorts.compactMap { Self.tcpPort($0.containerPort) }
+      let mayOpen = sockets.isEmpty || Self.isStarting(container, check)
+      let isClosed = mayOpen && !sockets.map(\.port).contains(where: published.contains)
+      // Of several replicas, the youngest counts.
+      let age = check.uptimeSeconds.map(Double.init)
+      guard age ?? 0 < result[container.service]?.checkedAge ?? .infinity else { continue }
+      result[container.service] = .init(
+        checkedAge: age, closedPort: isClosed ? published.min() : nil)
     }
     return result
   }

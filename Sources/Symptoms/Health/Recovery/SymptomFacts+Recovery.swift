@@ -59,7 +59,7 @@ extension SymptomFacts {
       return .past
     }
     let isPeerLate = isBeforePeerReady && work == .peer && !symptom.isSeries
-    return isOfStart || isPeerLate ? .startup : .past
+    return isOfStart || isPeerLate || isOfFirstStartOfStack ? .startup : .past
   }
 
   /// Whether the code was reloaded, and the failed route has since given a 4xx answer, which may be right.

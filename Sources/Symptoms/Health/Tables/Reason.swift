@@ -151,7 +151,28 @@ struct Reason {
   }
 
   static func starting(_ facts: ServiceFacts) -> Reason {
-    Reason("has not passed its health check yet", since: facts.container?.started)
+    Reason(
+      "is still starting: it has not passed its health check yet", since: facts.container?.started)
+  }
+
+  static func opening(_ facts: ServiceFacts) -> Reason {
+    let detail: String =
+      if case .opening(let port?) = facts.runStart {
+        "it does not listen on port \(port) yet"
+      } else {
+        "it does not accept connections yet"
+      }
+    return Reason("is still starting: \(detail)", since: facts.timeline.startOfRun)
+  }
+
+  static func awaitingServer(_ facts: ServiceFacts) -> Reason {
+    Reason(
+      "is still starting: it has not reached \(facts.awaitedServers.listed(max: 3)) yet",
+      since: facts.timeline.startOfRun)
+  }
+
+  static func justStarted(_ facts: ServiceFacts) -> Reason {
+    Reason("is still starting", since: facts.container?.started)
   }
 
   static func waiting(_ facts: ServiceFacts) -> Reason {

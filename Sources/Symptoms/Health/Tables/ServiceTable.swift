@@ -14,6 +14,10 @@ enum ServiceTable {
     Row("accepted", (.unknown, Reason.accepted)) { $0.timeline.isAccepted },
     // `Bind for 0.0.0.0:15048 failed: port is already allocated`.
     Row(.startFailed, (.failing, Reason.startFailed)) { $0.startError != nil },
+    // An application exits while its database starts, and its restart policy starts it again.
+    Row("restarts-until-server", (.starting, Reason.awaitingServer)) { facts in
+      facts.hasCrashed && !facts.awaitedServers.isEmpty
+    },
     // PostgreSQL on data of another major version: 8 restarts, exit status 1.
     Row(.crashLoop, (.failing, Reason.crashLoop)) { $0.hasCrashed && $0.isLooping },
     // Node runs out of heap, exits with 139 and is not restarted.
@@ -65,6 +69,12 @@ enum ServiceTable {
     Row("just-restarted", (.starting, Reason.justRestarted)) { $0.runs.isOnTrial },
     // An application applies its migrations, and does not listen yet.
     Row("still-starting", (.starting, Reason.preparing)) { $0.isBusyStarting },
+    // Tomcat has run for eight seconds, and has no listening socket.
+    Row("port-not-open", (.starting, Reason.opening)) { $0.runStart ?? .young != .young },
+    // HAProxy has marked that Tomcat as down.
+    Row("awaits-server", (.starting, Reason.awaitingServer)) { !$0.awaitedServers.isEmpty },
+    // `docker compose up -d` has returned a second ago.
+    Row("just-started", (.starting, Reason.justStarted)) { $0.runStart == .young },
     // In pasted logs, a development server exits with 0 because its standard input is closed.
     Row(.exitedAlone, (.unknown, Reason.exitedAlone)) { $0.hasExitedAlone },
     // A database logged 16 refused logins, and none since the repair.
@@ -102,6 +112,24 @@ struct ServiceFacts {
   }
 
   var startWait: StartWait? { stack.startWaits[timeline.name] }
+
+  var runStart: RunStart? { stack.runStarts[timeline.name] }
+
+  /// The starting servers to which it could not connect yet.
+  var awaitedServers: [String] {
+    let waiting = zip(symptomFacts, decisions).filter { _, decision in decision.awaitsServer }
+    return Set(waiting.flatMap { facts, _ in facts.awaitedServers }).sorted()
+  }
+
+  /// Nil once it has finished starting; `state` is what its row has decided.
+  func startPhase(in state: ServiceStatus.State) -> ServiceHealth.StartPhase? {
+    if case .opening = runStart { return .opening }
+    if !awaitedServers.isEmpty { return .waitingForServer }
+    let isPreparing =
+      startWait != nil || container?.probe == .starting || runs.isOnTrial || isBusyStarting
+    if state == .starting, isPreparing, timeline.startSigns != nil { return .preparing }
+    return runStart == nil ? nil : .young
+  }
 
   /// Whether a service that it needs has started since its health check last turned unhealthy.
   var isDependencyBack: Bool {

@@ -11,6 +11,12 @@ struct StackActivity {
   var leadingLines: [OutageOnset.Line] = []
   /// The services whose start only waits.
   var startWaits: [String: StartWait] = [:]
+  /// The services that have not finished starting.
+  var runStarts: [String: RunStart] = [:]
+  /// The start of each service that runs and has not crashed.
+  let serverStarts: [String: ServerStart]
+  /// For each server, the indices of the services that have failed to connect since its start.
+  let clientsOfStarts: [String: [Int]]
   /// The services that were failing when the whole stack was stopped.
   var failingBeforeStop: Set<String> = []
   let crashed: Set<String>
@@ -59,6 +65,8 @@ struct StackActivity {
     (self.now, self.outages, self.crashed) = (now, outages, crashed)
     stopRequests = timelines.reduce(into: [:]) { $0[$1.name] = $1.stopRequest }
     let working = timelines.filter { !crashed.contains($0.name) }
+    serverStarts = working.reduce(into: [:]) { $0[$1.name] = ServerStart(of: $1) }
+    clientsOfStarts = Self.clients(in: timelines, missing: serverStarts)
     crashedClientStarts = Dictionary(
       down.flatMap { client in
         let start = ServiceRuns(client, at: now).startOfCrashedRun ?? client.container?.created
@@ -127,6 +135,21 @@ struct StackActivity {
 }
 
 extension StackActivity {
+  fileprivate static func clients(
+    in services: [ServiceTimeline], missing starts: [String: ServerStart]
+  ) -> [String: [Int]] {
+    var clients: [String: [Int]] = [:]
+    for (index, client) in services.enumerated() {
+      // A failed request may have any reason, and a worker that is depended on need not listen.
+      let errors = client.symptoms.filter { symptom in symptom.kind == .line && !symptom.isEnded }
+      let missed = errors.flatMap { error in
+        client.servers(missedBy: error).filter { starts[$0]?.hasBegun(by: error.last) == true }
+      }
+      for server in Set(missed) { clients[server, default: []].append(index) }
+    }
+    return clients
+  }
+
   /// A client puts its own words before the message of its server.
   private static let quotedLength = 40
 

@@ -34,6 +34,7 @@ enum SymptomTable {
   typealias SymptomRow = Row<SymptomFacts, Outcome>
 
   static let healthCheckRule: String = "own-health-check"
+  static let serverStartingRule: String = "server-starting"
 
   static let rows: [SymptomRow] = firstRows + strongRows + otherRows
 
@@ -44,6 +45,12 @@ enum SymptomTable {
     // Since an edit, a request that got 200 gets only 404.
     Row("unlike-good-state", .current) { facts in
       facts.work == .usualWork && facts.recovery != .recovered
+    },
+    // `Server b/app is DOWN`, while Tomcat has not opened its port yet.
+    Row(serverStartingRule, .startup, when: \.awaitsServer),
+    // The same, and then `Server b/app is UP` once Tomcat has started.
+    Row("server-was-starting", .startup) { facts in
+      facts.symptom.isEnded && facts.isOfFirstStartOfStack
     },
     // `server process (PID 51) was terminated by signal 9`, then PostgreSQL's ready line.
     Row("ended-by-rule", .past) { facts in facts.symptom.isEnded && !facts.isOnSchedule },

@@ -91,6 +91,8 @@ package struct ServiceTimeline: Equatable, Sendable {
   package var declaresPorts = false
   /// Whether it has a listening socket; nil unless its sockets were read.
   package var isListening: Bool?
+  /// Nil unless the engine's clock shows the age of its run.
+  package var startSigns: StartSigns?
   /// Whether it should run.
   ///
   /// Hosts keep old containers, and compose keeps those of removed services.

@@ -89,7 +89,7 @@ struct StartWait {
 extension ServiceTimeline {
   fileprivate var isMeantToListen: Bool { isServer || declaresPorts }
 
-  fileprivate var hasSignOfLifeInPresentRun: Bool {
+  var hasSignOfLifeInPresentRun: Bool {
     log.signsOfLife.contains { sign in
       let secondsIntoRun = container?.started.flatMap { start in sign.time?.seconds(since: start) }
       return sign.record > log.earlierRunEnd ?? 0 && secondsIntoRun ?? 0 > -HealthPolicy.sameEvent

@@ -42,7 +42,7 @@ struct OperationTableTests {
         evidence.health[name] = ServiceHealth(
           ownStatus: ServiceStatus(name: name, state: state, reason: "", since: nil), symptoms: [],
           isDown: name == "it" && status != "running", isLooping: false, isDead: false,
-          blamesPeer: false, pastTrouble: nil)
+          blamesPeer: false, start: nil, missedOnlyStartingServers: nil, pastTrouble: nil)
       }
       let step = Remedy.Step("", operations: [evidence.stack.operation(action, on: service)])
       return OperationTable(evidence: evidence).judged(

@@ -53,7 +53,7 @@ struct PlannedStack {
     health[name] = ServiceHealth(
       ownStatus: ServiceStatus(name: name, state: state, reason: ""), symptoms: [],
       isDown: !all.contains("running"), isLooping: false, isDead: false, blamesPeer: false,
-      pastTrouble: nil)
+      start: nil, missedOnlyStartingServers: nil, pastTrouble: nil)
     for status in all {
       var container = ContainerInspection(service: name)
       container.state.status = status

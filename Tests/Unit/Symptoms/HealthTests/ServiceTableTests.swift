@@ -108,7 +108,7 @@ struct ServiceTableTests {
     Case(restartedOnce(at: 99, probe: .passing), .healthy, "passes its health check"),
     Case(restartedOnce(at: 99).logs(.ready, at: [100]), .healthy, "runs"),
     Case(probed(.passing), .healthy, "passes its health check"),
-    Case(probed(.starting), .starting, "has not passed its health check yet"),
+    Case(probed(.starting), .starting, "is still starting: it has not passed its health check yet"),
     Case(probed(.failing), .failing, "fails its health check"),
     Case(
       probed(.passing).logs(.error, every: 1, 90...100), .failing,

@@ -291,7 +291,7 @@ struct SymptomTableTests {
 
   static let all: [Case] =
     runs + time + proportion + requests + withoutTimes + others + order + healthChecks + workSince
-    + ownWork + shutdowns + laterRuns + otherWork + waits
+    + ownWork + shutdowns + laterRuns + otherWork + waits + serverStarts
 
   @Test func eachRowDecidesACase() {
     let names = (SymptomTable.rows + [SymptomTable.otherwise]).map(\.name)
