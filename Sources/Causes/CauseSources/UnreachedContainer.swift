@@ -18,15 +18,10 @@ struct UnreachedContainer: CauseSource {
   private func candidate(for symptoms: IncidentSymptoms) -> Candidate? {
     let name = symptoms.root
     guard let client = stack.container(of: name), let line = stack.decisive[name],
-      line.failureClass == .nameNotResolved, !client.sharesNamespace
+      line.failureClass == .nameNotResolved, !client.sharesNamespace,
+      let host = line.objects.first(where: { Endpoint(host: $0).isPlainName })
     else { return nil }
     let connections = stack.model.service(named: name).map(stack.model.connections(of:)) ?? []
-    // Many errors do not say which name they are about, but the settings may have only one.
-    let configured = Set(connections.map(\.endpoint.host))
-    let hosts = line.objects.isEmpty && configured.count == 1 ? Array(configured) : line.objects
-    guard let host = hosts.first(where: { host in Endpoint(host: host).isPlainName }) else {
-      return nil
-    }
     let connection = connections.first { connection in connection.endpoint.host == host }
     guard
       let meant = MeantContainer(

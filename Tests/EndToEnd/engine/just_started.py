@@ -66,16 +66,16 @@ def piped_start() -> None:
 def plain_containers() -> None:
     """A container's name resolves only on a network that was created for it."""
     with Project("plain", {}) as project:
-        cache, client = f"{project.name}-cache", f"{project.name}-client"
-        connect = "import os, socket; socket.create_connection((os.environ['REDIS_HOST'], 6379))"
+        db, client = f"{project.name}-db", f"{project.name}-client"
+        connect = "sh -c 'psql -h $PGHOST'"
         try:
-            project.run(f"docker run -d --name {cache} logtriage-lab/redis:7 redis-server")
-            project.run(f'docker run --name {client} -e REDIS_HOST={cache} {BASE} python3 -c "{connect}"', status=1)
+            project.run(f"docker run -d --name {db} --init logtriage-lab/postgres:15 sleep 600")
+            project.run(f"docker run --name {client} -e PGHOST={db} {BASE} {connect}", status=2)
             report = project.run(f"$LT {client} --width 300", status=1)
-            assert f"cannot reach {cache}" in report and "docker network create" in report, report
+            assert f"cannot reach {db}" in report and "docker network create" in report, report
             assert "ompose" not in report, report
         finally:
-            project.run(f"docker rm -f {cache} {client}")
+            project.run(f"docker rm -f {db} {client}")
 
 
 if __name__ == "__main__":
