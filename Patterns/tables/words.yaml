@@ -260,6 +260,28 @@
   words: [wait-for, wait_for, waitfor, dockerize, wait4x, wait-on, pg_isready, "nc -z",
     "mysqladmin ping", /dev/tcp/, "until "]
 
+# EditKind
+- name: edits/harmless-keys
+  words: [restart, shm_size, stop_grace_period, init, platform, ulimits, cpus, pids_limit]
+
+# BackgroundStart, UsageText
+- name: command/wrappers
+  words: [exec, nohup, sudo, env, bundle, npx, poetry, pipenv, uv, run]
+- name: command/server-subcommands
+  words: [serve, server, runserver, start, run, daemon]
+
+# RecordedBuildFailure: what people save into a project's folder, and no build reads.
+- name: builds/report-suffixes
+  words: [.log, .out, .md, .html, .tar.gz]
+
+# ClosedFolders: the names of folders that hold only what a program writes.
+- name: setup/written-folders
+  words: [data, db, uploads, storage, logs, cache, tmp, instance, output]
+
+# SkippedInitScripts
+- name: setup/deleting-statements
+  words: [drop, truncate, delete, update, replace]
+
 # OwnAddress
 - name: address/own-names
   words: [HOST, HOSTNAME, SERVER, SERVER_NAME, ADDRESS, ADDR, IP, SERVER_HOST, SERVER_ADDRESS,

@@ -109,7 +109,10 @@ struct PendingEdits: CauseSource {
     ]
     let renewal = stack.advice.renew(container, in: project, image: .built)
     candidate.advise(renewal)
-    candidate.risk = risk(candidate.cause.id, title + ".", endedBy: renewal)
+    let ifFailed =
+      newerSources.isEmpty || stack.evidence.failedBuild != nil
+      ? "" : " If its build fails, pipe docker compose build 2>&1 into logtriage."
+    candidate.risk = risk(candidate.cause.id, title + "." + ifFailed, endedBy: renewal)
     return candidate
   }
 

@@ -5,9 +5,10 @@ usage: Tests/EndToEnd/repair/builds.py LOGTRIAGE [CASE...]
 """
 
 import shlex
+import shutil
 import sys
 
-from harness import BASE, Project, require_images, run_cases
+from harness import BASE, Project, Skip, require_images, run_cases, shell
 
 TERMINAL = shlex.join([sys.executable, "-c", "import pty, sys; pty.spawn(sys.argv[1:])"])
 AGREE = f"echo y | {TERMINAL} $LT fix --apply"
@@ -122,6 +123,25 @@ def remembered_build() -> None:
         expect(project.run(AGREE), REPAIRED)
 
 
+def recorded_build() -> None:
+    """A failed build that nobody piped is the fault beside the old container, until its files change."""
+    with made("recorded-build", "COPY src /app") as project:
+        if shell("docker buildx history ls").returncode:
+            raise Skip("buildx has no history")
+        project.run("docker compose up -d --build && sed -i '3a RUN source /etc/profile' Dockerfile")
+        project.run("! docker compose up -d --build")
+        expect(project.run("$LT", status=1), "api cannot be built", "+RUN . /etc/profile")
+        project.run("$LT collect -o bundle.tar.gz")
+        expect(project.run("$LT bundle.tar.gz --format markdown", status=1), "source: not found")
+        # A later build of a project with the same name, in another folder, is not this one's.
+        other = project.root / "other" / project.name
+        shutil.copytree(project.folder, other)
+        project.run(f"cd {other} && sed -i s/source/nonesuch/ Dockerfile && ! docker compose build")
+        expect(project.run("$LT", status=1), "source: not found")
+        project.run("sed -i /source/d Dockerfile")
+        assert "cannot be built" not in project.run("$LT || true")
+
+
 def missing_env_file() -> None:
     """The file is private, and its new secret is in no output."""
     with made("missing-env-file", "COPY src /app", COMPOSE + "    env_file: .env\n") as project:
@@ -136,5 +156,5 @@ def missing_env_file() -> None:
 if __name__ == "__main__":
     require_images()
     CASES = [wrong_path, missing_source, failed_run, second_failure, unfinished_draft, refused_file, long_pipe]
-    CASES += [remembered_build, missing_env_file]
+    CASES += [remembered_build, recorded_build, missing_env_file]
     sys.exit(run_cases({case.__name__: case for case in CASES}, sys.argv[2:], at_once=2))

@@ -14,6 +14,8 @@ package struct FileMetadata: Sendable {
   package let mode: UInt32
   /// When its content last changed, in seconds since 1970.
   package let modified: Double
+  /// When its content, name or mode last changed, in seconds since 1970.
+  package let changed: Double
   /// The device and the inode; equal for all names of one file.
   package let identity: [UInt64]
 
@@ -37,11 +39,12 @@ package struct FileMetadata: Sendable {
     size = Int(status.st_size)
     (owner, group, mode) = (status.st_uid, status.st_gid, UInt32(status.st_mode))
     #if canImport(Darwin)
-    let time = status.st_mtimespec
+    let (time, change) = (status.st_mtimespec, status.st_ctimespec)
     #else
-    let time = status.st_mtim
+    let (time, change) = (status.st_mtim, status.st_ctim)
     #endif
     modified = Double(time.tv_sec) + Double(time.tv_nsec) / 1e9
+    changed = Double(change.tv_sec) + Double(change.tv_nsec) / 1e9
     // The device is signed on macOS.
     identity = [UInt64(truncatingIfNeeded: status.st_dev), UInt64(status.st_ino)]
   }

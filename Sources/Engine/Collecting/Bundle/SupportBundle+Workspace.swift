@@ -13,6 +13,8 @@ extension SupportBundle {
     let project: ComposeProject
     let folder: ProjectFolder
     let images: EngineImages
+    /// The builder's records; none for a project that builds nothing.
+    let builds: Background<[BuildHistory.Entry]>
   }
 
   /// The project folder, or else that of the mounted settings, with a closing slash.
@@ -35,9 +37,12 @@ extension SupportBundle {
         return mount
       }
     }
+    let history = BuildHistory(source.program, environment: source.environment)
+    let isBuilt = project.services.contains { service in service.build != nil }
     return SurveyedProject(
       project: project, folder: ProjectFolder(folder.isEmpty ? "." : folder),
-      images: EngineImages(source, of: inspections))
+      images: EngineImages(source, of: inspections),
+      builds: Background { isBuilt ? history.entries() : [] })
   }
 
   /// The member on the project's site and folder.
@@ -66,7 +71,10 @@ extension SupportBundle {
       if workspace.site?.hasFiles != false { buildFiles += setup.members(addingTo: &workspace) }
       let failedBuilds = FailedBuildStore(of: local.folder.path, source.environment)
       if local.images.ids != nil { failedBuilds?.forgetBuilt(in: local.project, workspace) }
-      if let output = failedBuilds?.member(for: local.project, workspace) {
+      let recorded = RecordedBuildFailure(survey: survey, workspace: workspace)
+      if let output = recorded.member(among: local.builds.value)
+        ?? failedBuilds?.member(for: local.project, workspace)
+      {
         buildFiles.append(output)
       }
       memory = StackMemory(survey, workspace, rules: knowledge?.value.index)

@@ -10,7 +10,7 @@ import Platform
 package import Redaction
 import StackModel
 
-/// The output of a project's last failed builds, of which the engine keeps nothing.
+/// The piped output of a project's last failed builds, for builders that keep no history.
 ///
 /// An output counts only while the files are the same, and no later build has succeeded.
 package struct FailedBuildStore {
@@ -69,12 +69,8 @@ package struct FailedBuildStore {
 
   /// The output that still explains why a service has no image, or only an older one.
   func member(for project: ComposeProject, _ workspace: Workspace) -> CollectedStack.Member? {
-    guard workspace.plan != nil || workspace.isWhole else { return nil }
     let entry = entries.first { entry in
-      let isAskedFor =
-        workspace.namedService.map { name in name == entry.service }
-        ?? project[service: entry.service]?.isActive
-      return (workspace.plan != nil || isAskedFor == true)
+      workspace.coversBuild(of: entry.service, in: project)
         && isLastBuild(entry, in: project, workspace)
         && entry.files == hash(of: entry.service, in: project)
     }
@@ -103,15 +99,7 @@ package struct FailedBuildStore {
   private func isLastBuild(_ entry: Entry, in project: ComposeProject, _ workspace: Workspace)
     -> Bool
   {
-    guard let known = workspace.services[entry.service], !known.hasNewerImage else { return false }
-    guard !known.lacksImage else { return true }
-    let defaultName = workspace.plan.map { plan in "\(plan.project)-\(entry.service)" }
-    let name = project[service: entry.service]?.image?.value ?? defaultName
-    guard let built = known.imageTime ?? name.flatMap(ImageTags(environment).buildTime(of:)) else {
-      // A busy engine may not have listed its images.
-      return workspace.plan != nil
-    }
-    return built < entry.time
+    workspace.hasNoImage(of: entry.service, after: entry.time, in: project, environment)
   }
 
   private func hash(of name: String, in project: ComposeProject) -> UInt64? {

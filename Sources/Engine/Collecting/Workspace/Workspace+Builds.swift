@@ -1,6 +1,7 @@
 import Basics
 import Builds
 import ComposeFile
+import Findings
 import Intake
 import StackModel
 
@@ -34,5 +35,29 @@ extension Workspace {
     listing = folder.listing
     buildFiles = members.map(\.name)
     return members
+  }
+
+  /// Whether a report on this workspace is about the build of a service.
+  func coversBuild(of service: String, in project: ComposeProject) -> Bool {
+    let isAskedFor =
+      namedService.map { name in name == service } ?? project[service: service]?.isActive
+    return plan != nil || isWhole && isAskedFor == true
+  }
+
+  /// Whether a service has no image that was built after a time.
+  func hasNoImage(
+    of service: String, after time: Timestamp, in project: ComposeProject,
+    named projectName: String? = nil, _ environment: [String: String]
+  ) -> Bool {
+    guard let known = services[service] else { return false }
+    guard !known.lacksImage else { return true }
+    let ofContainer = known.hasNewerImage ? nil : known.imageTime
+    let defaultName = (plan?.project ?? projectName).map { name in "\(name)-\(service)" }
+    let name = project[service: service]?.image?.value ?? defaultName
+    guard let built = ofContainer ?? name.flatMap(ImageTags(environment).buildTime(of:)) else {
+      // A busy engine may not have listed its images.
+      return plan != nil
+    }
+    return built < time
   }
 }
