@@ -28,12 +28,12 @@ next-check:
   why: 'this command shows the address that clients are sent to'
 remedy:
   title: 'Advertise an address that the clients can reach'
-  danger: >-
-    After this change, clients on the host must resolve the service name too. Add it to /etc/hosts,
-    or keep a second listener for them.
   apply-fixes-of: [compose/kafka-advertises-localhost]
   steps:
     - do: 'In KAFKA_ADVERTISED_LISTENERS, replace localhost with the broker''s service name'
+      why: >-
+        Clients on the host must then resolve that name too. Add it to /etc/hosts, or keep a second
+        listener for them.
     - do: 'Recreate {kafka.service}'
       operation: recreate
       of: kafka

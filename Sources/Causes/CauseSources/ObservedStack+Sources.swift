@@ -15,7 +15,9 @@ extension ObservedStack {
     sources += [OperatingCauses(stack: stack), ReplacedFiles(stack: stack)]
     sources += [MissingDependencies(stack: stack), ImageVersions(stack: stack)]
     sources += [FailedBuildCause(stack: stack), ProjectFileCauses(stack: stack)]
-    sources += [MissingEnvironment(stack: stack), MissingTables(stack: stack)]
+    sources += [ExitedServers(stack: stack), ClosedFolders(stack: stack)]
+    sources += [MissingEnvironment(stack: stack), SkippedInitScripts(stack: stack)]
+    sources.append(MissingTables(stack: stack))
     guard let project = stack.project else { return sources }
     sources.append(AbsentPeer(stack: stack, project: project))
     sources += project.services.prefix(256).compactMap { PendingEdits(of: $0, in: project, stack) }

@@ -111,9 +111,21 @@ package struct RemedyAdvisor {
       if let planner, let remedy = entry.remedy {
         entry.remedy = planner.judged(remedy)
       }
+      // The steps for a cluster may stop any of its nodes.
+      if cause.score.group != .weaviate {
+        let faulty = Self.faulty(in: cause.score, entry)
+        entry.remedy?.limitMemoryWarning(keeping: faulty)
+      }
       advice.entries.append(entry)
     }
     return advice
+  }
+
+  /// The services that somebody would restart to end a fault; an edit says itself which it needs.
+  private static func faulty(in cause: FoundCause, _ entry: Advice.Entry) -> [String] {
+    let involved = cause.subjects.map(\.name) + [cause.incident, entry.service].compactMap(\.self)
+    return [cause.service].compactMap(\.self)
+      + (entry.remedy?.files.isEmpty == true ? involved : [])
   }
 
   /// Whether a cause without a remedy is accepted, or the best lead for an error that still occurs.

@@ -20,6 +20,7 @@ extension RemedyPlanner {
     remedy.steps = [step]
     if let task = correction.remainingTask { remedy.steps.append(Remedy.Step(task)) }
     remedy.steps += nextSteps(after: correction, of: service)
+    if let note = correction.note { remedy.effect.add(RemedyEffect.Concern(note: note)) }
     if let caution = correction.caution {
       remedy.effect.add(RemedyEffect.Concern(caution))
     } else if !files.isEmpty {

@@ -84,6 +84,8 @@ package struct RemedyPlanner {
     let services = remedy.changes.map(\.service).filter { !$0.isEmpty } + edited
     evidence.userChanges.judge(&remedy, for: fault, isCorrection: isCorrection)
     decide(&remedy, files, for: cause)
+    let larger = largerMemoryLimits(after: remedy, for: cause)
+    if !larger.isEmpty { remedy.trials = [remedy] + larger }
     return Result(remedy: remedy, services: services, notice: notice, isCorrection: isCorrection)
   }
 
@@ -105,6 +107,8 @@ package struct RemedyPlanner {
       for concern in Reach(of: remedy, in: text, evidence).concerns { remedy.effect.add(concern) }
     }
     remedy.trials = planned.trials.map(judged)
+    // No lasting repair is worth the data that it would delete.
+    if remedy.isDestructive, let last = remedy.trials.last, last.effect.isWorkaround { return last }
     return remedy
   }
 
@@ -163,12 +167,7 @@ package struct RemedyPlanner {
       guard let proposal = editor.proposal(for: fault),
         let files = try? files(proposal.files, proposal.changes), !files.isEmpty
       else { continue }
-      if let start = proposal.withoutEdit {
-        var later = Remedy.Step("For later starts: " + proposal.action)
-        later.kind = .optional
-        (remedy.title, remedy.steps, remedy.changes) = (start.task, [start, later], [])
-        return ([:], false)
-      }
+      let later = proposal.keepsLaterSteps ? remedy.steps.dropFirst() : []
       var step = Remedy.Step(proposal.action)
       step.diff = .below
       step.withoutDiff = proposal.action
@@ -178,12 +177,11 @@ package struct RemedyPlanner {
       if let concern = proposal.kind.concern { remedy.effect.add(concern) }
       let rebuilt = serviceToBuild(after: files, among: fault.services.map(\.name))
       let next = proposal.activation.map { [$0] } ?? activation.steps(for: files, rebuilt: rebuilt)
-      remedy.steps = [proposal.alternative, step].compactMap { $0 } + next
+      remedy.steps = [proposal.alternative, step].compactMap { $0 } + next + later
       if let (service, template) = proposal.followUp {
         var writer = StepWriter(StepScope(stack: evidence.stack, services: [service]))
         remedy.steps += writer.steps([template])
       }
-      remedy.limitMemoryWarning(keeping: fault.cause.service)
       // The warning of such a cause is about changing the server's password.
       let changesServer = text.servicesChanged(by: files).contains {
         evidence.stack[$0]?.dataFolder != nil
@@ -193,6 +191,9 @@ package struct RemedyPlanner {
         remedy.caution = remedy.caution.map { danger + " " + $0 } ?? danger
       }
       attach(files, note: proposal.note, to: &remedy)
+      if let step = proposal.workaround {
+        remedy.trials = [remedy, workaround(step, inPlaceOf: remedy, for: fault.cause)]
+      }
       return (files, Self.correcting.contains { $0 == editor })
     }
     remedy.changes = text.project.keepingSwap(remedy.changes)

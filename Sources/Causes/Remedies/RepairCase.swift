@@ -74,8 +74,10 @@ struct Proposal {
   var alternative: Remedy.Step?
   /// The step that activates the edit, in place of those that `Activation` would take.
   var activation: Remedy.Step?
-  /// A step that ends the fault with a smaller reach, so that the edit is only advice.
-  var withoutEdit: Remedy.Step?
+  /// A step with a smaller reach, which ends the failure for now and leaves its cause.
+  var workaround: Remedy.Step?
+  /// Whether the steps of the cause file follow; the edit replaces only the first of them.
+  var keepsLaterSteps: Bool = false
 
   /// Steps that follow the new containers, with the names of a step in braces.
   var followUp: (service: String, step: StepTemplate)?

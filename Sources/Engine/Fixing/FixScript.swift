@@ -200,6 +200,7 @@ package struct FixScript {
     let title = diagnosis.shown.cause(of: remedy)?.title ?? remedy.title
     var lines = Self.comment("\(title) [\(remedy.cause)]")
     if let danger = remedy.danger { lines += Self.comment("DANGER: \(danger)") }
+    if let note = remedy.note { lines += Self.comment("Note: \(note)") }
     var edits = editCommand(ofRemedy: index).lines
     if isRecorded, case let list = editList(of: diagnosis.assessment.remedies[index]), list.isExact
     {

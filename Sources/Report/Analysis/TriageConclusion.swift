@@ -100,6 +100,7 @@ package struct TriageConclusion {
         engine.pathFindings(for: matched) + stack.model.connectionFindings(for: findings)
       return related + stack.model.checkFindings(for: findings + related)
         + stack.model.firstStartFindings(for: matched)
+        + stack.model.cutPasswordFindings
         + ProjectModules(in: evidence).findings(for: matched)
         + stack.model.sharedFolderFindings(for: findings + related, saved: saved)
     }

@@ -82,6 +82,7 @@ package struct FailingProcess {
   /// What the files say about a line of the container's log.
   package func mismatch(for line: Evidence) -> FileMismatch? {
     CommandMismatches(process: self).shellSyntax(loggedIn: line.text)
+      ?? NginxFileMismatches(process: self).mismatch(for: line.text)
       ?? StatedError(line).flatMap { error in mismatch(for: error) }
   }
 

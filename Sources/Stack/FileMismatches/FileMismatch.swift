@@ -7,6 +7,9 @@ package struct FileMismatch {
   package enum Kind: String {
     case program = "docker/command-missing"
     case command = "app/command-wrong"
+    case background = "docker/server-in-background"
+    case usage = "docker/server-prints-usage"
+    case earlyExit = "docker/server-exits"
     case script = "docker/entrypoint-broken"
     case file = "app/file-missing"
     case module = "app/module-missing"
@@ -17,9 +20,12 @@ package struct FileMismatch {
     case hostPort = "docker/host-port-taken"
     case setting = "failure/setting-invalid"
 
+    /// Whether the container has ended by itself, although its status may look like a stop.
+    package var isOwnExit: Bool { [.background, .usage, .earlyExit].contains(self) }
+
     package var failureClass: FailureClass {
       switch self {
-      case .program, .command, .script: .startCommandBroken
+      case .program, .command, .script, .background, .usage, .earlyExit: .startCommandBroken
       case .file: .fileMissing
       case .module, .hiddenByMount: .moduleMissing
       case .permission: .pathNotPermitted
@@ -59,13 +65,15 @@ package struct FileMismatch {
 
   /// The mismatch with its next step, and with the edited file where there is one.
   func corrected(
-    _ action: String, by edited: SourceText? = nil, caution: String? = nil, needsBuild: Bool = true
+    _ action: String, by edited: SourceText? = nil, caution: String? = nil, note: String? = nil,
+    needsBuild: Bool = true
   )
     -> FileMismatch
   {
     var correction = FileCorrection(action)
     if let edited { correction.files = [edited.path: edited.bytes] }
     correction.caution = caution
+    correction.note = note
     correction.needsBuild = needsBuild
     var mismatch = self
     mismatch.correction = correction

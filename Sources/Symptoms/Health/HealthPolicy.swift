@@ -122,7 +122,7 @@ package enum HealthPolicy {
   /// The time for which services may wait for each other at startup without a fault.
   ///
   /// A client logs `database not ready, retrying` while PostgreSQL initializes.
-  static let startPeriod = 20.0
+  package static let startPeriod = 20.0
   /// The longest wait of a start for something of which no log says that it is ready.
   ///
   /// MySQL needs most of a minute for its first start.

@@ -14,18 +14,10 @@ struct ProjectFileCauses: CauseSource {
     incidents.filter { incident in !stack.clusterNodes.contains(incident.root) }.compactMap {
       incident in
       var candidate =
-        ofError(of: incident.root) ?? servicesAndStoppedPeers(of: incident).firstResult(ofEarlyExit)
-        ?? ofListener(in: incident)
+        ofError(of: incident.root) ?? ofListener(in: incident)
       candidate?.cause.incident = incident.root
       return candidate
     }
-  }
-
-  /// A server that has ended with status 0 counts as a finished job, and so belongs to no incident.
-  private func servicesAndStoppedPeers(of incident: IncidentSymptoms) -> [String] {
-    let refusal = stack.findings.finding(
-      "container/peer-not-running", about: .service(incident.root))
-    return incident.services.union(refusal?.values["service"] ?? []).sorted()
   }
 
   private func process(of service: String) -> FailingProcess {
@@ -45,15 +37,6 @@ struct ProjectFileCauses: CauseSource {
       (process.mismatch(for: line) ?? refusal?.mismatch(for: line)).map { mismatch in
         stack.candidate(of: mismatch, in: service, quoting: line)
       }
-    }
-  }
-
-  private func ofEarlyExit(of service: String) -> Candidate? {
-    guard let state = stack.container(of: service)?.state, state.exitCode == 0,
-      state.status == "exited" || state.isRestarting
-    else { return nil }
-    return process(of: service).unreadCommandChain.map { mismatch in
-      stack.candidate(of: mismatch, in: service, quoting: nil)
     }
   }
 

@@ -45,6 +45,8 @@ package enum CauseGround: String, CaseIterable, Sendable {
   case failedJob = "failed-job"
   /// An error states the version that it needs, or lies in the code of a published image.
   case imageVersion = "image-version"
+  /// A server ends with status 0 right after its start, and nothing shows why.
+  case earlyExit = "early-exit"
   /// A stack trace ends in the user's code.
   case ownCode = "own-code"
   /// Only the class of the failure is known.
@@ -204,6 +206,7 @@ enum CauseTable {
       CauseRow(yields: { !$1.saysOnlyThatJobFailed }, inherit: { $0.takeEvidence(of: $1) })
     // Without a place in its code, that the job failed says less than any cause.
     case .failedJob: CauseRow(yields: { $0.link != .named || !$1.saysOnlyThatJobFailed })
+    case .earlyExit: CauseRow()
     case .ownCode:
       CauseRow(
         yields: { !$1.isMereCrash },

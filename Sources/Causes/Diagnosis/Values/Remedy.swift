@@ -46,9 +46,12 @@ package struct Remedy: Equatable, Sendable {
     /// Whether the remedy's edits are written in this step.
     package var appliesEdits: Bool { kind == .edit || diff == .below }
 
-    /// Whether it may stop a service; only an edit, and operations on others, certainly do not.
+    /// Whether it may stop a service: by an operation, by a free command, or by advice that names it.
     fileprivate func mayStop(_ name: String) -> Bool {
-      guard !operations.isEmpty else { return kind != .edit }
+      guard !operations.isEmpty else {
+        let words = task.split { character in !character.isAlphanumeric(or: "_-") }
+        return kind != .edit && (command != nil || words.contains(name[...]))
+      }
       return operations.contains { $0.service.service == name || $0.service.sharers.contains(name) }
     }
   }
@@ -151,7 +154,7 @@ package struct Remedy: Equatable, Sendable {
   package var files: [EditedFile] = []
   /// The places of the user's changes that it takes back.
   package var takenBack: [String] = []
-  /// Itself, and what `fix --apply` takes back instead if it does not help; a redacted report has none.
+  /// Itself, and what `fix --apply` tries if it does not help or is not allowed; a redacted report has none.
   package var trials: [Remedy] = []
 
   package init(
@@ -175,11 +178,17 @@ package struct Remedy: Equatable, Sendable {
   /// Whether its commands are unsafe to paste, so that a short report leaves them out.
   package var isDestructive: Bool { obstacles.contains(where: \.isDestructive) }
 
-  /// The warnings of the obstacles and concerns, and then the caution; nil if there is none.
+  /// What the steps or their obvious alternative could lose or expose; nil if nothing.
   package var danger: String? {
-    let warnings = obstacles.map(\.warning) + effect.concerns.map(\.text)
+    let warnings = obstacles.map(\.warning) + effect.concerns.filter(\.isDanger).map(\.text)
     let texts = warnings.distinct() + [memoryWarning, caution].compactMap { $0 }
     return texts.isEmpty ? nil : texts.joined(separator: " ")
+  }
+
+  /// What else the user should know before the steps; nil if nothing.
+  package var note: String? {
+    let texts = effect.concerns.filter { concern in !concern.isDanger }.map(\.text)
+    return texts.isEmpty ? nil : texts.distinct().joined(separator: " ")
   }
 
   private var memoryWarning: String? {
@@ -188,10 +197,10 @@ package struct Remedy: Equatable, Sendable {
       + "restart or a new container deletes it. Copy the data elsewhere before any of those."
   }
 
-  /// Drops the warning about data on a tmpfs for the services that no step can stop.
-  package mutating func limitMemoryWarning(keeping faulty: String?) {
+  /// Drops the warning about data on a tmpfs for the services that neither fail nor are stopped.
+  package mutating func limitMemoryWarning(keeping faulty: [String]) {
     servicesInMemory.removeAll { [steps] name in
-      name != faulty && !steps.contains { $0.mayStop(name) }
+      !faulty.contains(name) && !steps.contains { $0.mayStop(name) }
     }
   }
 

@@ -29,11 +29,19 @@ package struct RemedyEffect: Equatable, Sendable {
     package var text: String
     /// The job that would run again; the user agrees to one run, so a rollback leaves it alone.
     package var job: String?
+    /// Whether the step could lose data or weaken protection; any other concern is only a note.
+    package var isDanger: Bool = true
 
     package init(_ text: String, kind: Kind = .needsAnswer, job: String? = nil) {
       self.kind = kind
       self.text = text
       self.job = job
+    }
+
+    /// A concern that needs the user's answer, although it loses no data and weakens no protection.
+    package init(note text: String) {
+      self.init(text)
+      isDanger = false
     }
 
     package init(stoppingReplicasOf service: String) {

@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Diagnosis
 import Findings
 import StackModel
@@ -12,16 +13,20 @@ enum EditKind {
   case raisesLimit
   /// Leads to other data or rights, or lets others connect; the text names both possibilities.
   case changesTarget(String)
+  /// Changes a setting that holds no data and protects nothing; the text says what else follows.
+  case harmless(String)
   case unlisted
+
+  private static let mayBeMeant: String =
+    "The setting that this fix changes may be intentional. Check that first."
 
   /// Nil for an edit that `--yes` covers.
   var concern: RemedyEffect.Concern? {
     switch self {
     case .keepsTarget, .raisesLimit: nil
     case .changesTarget(let possibilities): RemedyEffect.Concern(possibilities)
-    case .unlisted:
-      RemedyEffect.Concern(
-        "The setting that this fix changes may be intentional. Check that first.")
+    case .harmless(let consequence): RemedyEffect.Concern(note: consequence)
+    case .unlisted: RemedyEffect.Concern(Self.mayBeMeant)
     }
   }
 }
@@ -29,15 +34,23 @@ enum EditKind {
 extension EditKind {
   /// The settings that say only when and how a service is reached.
   private static let routes = ["healthcheck", "depends_on", "extra_hosts"]
+  /// The settings that neither hold data nor protect anything.
+  private static let harmlessKeys: [String] = BuiltInPatterns.words("edits/harmless-keys")
 
   /// The kind of the setting changes that a cause file asks for.
   init(_ changes: [SettingChange], for cause: FoundCause) {
     let isOfRoute = changes.allSatisfy { Self.routes.contains(where: $0.path.hasPrefix) }
     if [.limitReached, .outOfMemory].contains(cause.failureClass) {
       self = .raisesLimit
-    } else {
+    } else if isOfRoute || cause.group == .weaviate {
       // The causes of Weaviate write only what its release demands of a node.
-      self = isOfRoute || cause.group == .weaviate ? .keepsTarget : .unlisted
+      self = .keepsTarget
+    } else {
+      // A new host port keeps the address that the old one was bound to.
+      let keys =
+        Self.routes + Self.harmlessKeys + (cause.failureClass == .portTaken ? ["ports"] : [])
+      let isHarmless = changes.allSatisfy { change in keys.contains(where: change.path.hasPrefix) }
+      self = isHarmless ? .harmless(Self.mayBeMeant) : .unlisted
     }
   }
 

@@ -60,9 +60,10 @@ struct Workaround {
     remedy.steps[index].withoutDiff = remedy.steps[index].withoutDiff.map(labelled)
     remedy.title = remedy.steps[index].task
     remedy.effect.isWorkaround = true
+    remedy.trials = []
     remedy.effect.add(
       RemedyEffect.Concern(
-        "The workaround may hide a bug, so use it only if you know why it is now needed.")
+        note: "The workaround may hide a bug, so use it only if you know why it is now needed.")
     )
   }
 }

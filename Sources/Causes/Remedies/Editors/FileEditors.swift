@@ -65,7 +65,7 @@ enum HiddenModulesEditor: Editor {
       else { continue }
       let target = folder + "/node_modules"
       return Proposal(
-        kind: .unlisted,
+        kind: .harmless("The service then uses the packages of its image, not those of the host."),
         action: "Give \(target) a volume of its own", note: "the mount hides node_modules",
         changes: [SettingChange(service: service.name, path: "volumes.\(target)", value: target)])
     }

@@ -163,8 +163,21 @@ extension RemedyEvidence {
 
 /// Lets a service wait until the one that it needs is healthy.
 enum StartOrderEditor: Editor {
-  /// Health checks over TCP, since a first start runs a temporary server on a socket only.
-  private static let checks = ["postgres": "pg_isready -h 127.0.0.1", "redis": "redis-cli ping"]
+  /// A health check over TCP, since a first start runs a temporary server on a socket only.
+  ///
+  /// Nil for an unknown product, and for a server whose command may change its port.
+  private static func check(of server: ComposeService) -> String? {
+    guard server.command == nil else { return nil }
+    switch server.product?.kind {
+    case "postgres":
+      // With another user, the server would log a refused login at each check.
+      let user = server[environment: "POSTGRES_USER"]?.value ?? "postgres"
+      let isPlain = user.allSatisfy { character in character.isAlphanumeric(or: "_") }
+      return "pg_isready -h 127.0.0.1" + (isPlain && !user.isEmpty ? " -U \(user) -d postgres" : "")
+    case "redis": return "redis-cli ping"
+    default: return nil
+    }
+  }
 
   static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.notReadyYet) else { return nil }
@@ -182,9 +195,7 @@ enum StartOrderEditor: Editor {
             value: "service_healthy")
         ]
         if peer.healthcheck == nil {
-          guard let test = checks[peer.product?.kind ?? ""], peer.command == nil else {
-            continue
-          }
+          guard let test = check(of: peer) else { continue }
           changes += [("test", test), ("interval", "5s"), ("start_period", "60s")].map {
             SettingChange(service: peer.name, path: "healthcheck.\($0.0)", value: $0.1)
           }
@@ -195,10 +206,15 @@ enum StartOrderEditor: Editor {
           note: "does not wait until \(peer.name) is ready", changes: changes)
         // A health check would take a new container of the server, which is ready by now.
         if peer.healthcheck == nil, fault.evidence.isUp(peer.name) {
-          proposal.action += " (a healthcheck, and depends_on with condition: service_healthy)"
-          proposal.withoutEdit = Remedy.Step(
-            "Start \(client.name) again",
-            operations: [fault.evidence.stack.operation(.start, on: client.name)])
+          proposal.action +=
+            ": give \(peer.name) a healthcheck, and add condition: service_healthy to depends_on"
+          // Unlike `up --no-deps`, `start` waits until the server is healthy.
+          let start = fault.evidence.stack.operation(.start, on: client.name)
+          proposal.activation = Remedy.Step(
+            "Recreate \(peer.name), and then start \(client.name)",
+            operations: [fault.evidence.stack.operation(.recreate(.named), on: peer.name), start])
+          proposal.workaround = Remedy.Step(
+            "As a workaround, start \(client.name) again", operations: [start])
         }
         return proposal
       }

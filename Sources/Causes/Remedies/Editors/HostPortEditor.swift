@@ -24,7 +24,7 @@ enum HostPortEditor: Editor {
       stack.operation(.recreate(.named, isForced: true), on: proxy.name),
     ]
     return Proposal(
-      kind: .changesTarget(
+      kind: .harmless(
         "Clients of port \(port) then reach \(proxy.name) instead of \(backend)."),
       action: "Leave port \(port) to \(proxy.name), and publish \(backend) as \(moved)",
       note: "\(proxy.name) is in front of \(backend)",

@@ -2,6 +2,7 @@ import Basics
 import ComposeFile
 import Diagnosis
 import Docker
+import FileMismatches
 import Findings
 import StackModel
 
@@ -33,13 +34,16 @@ struct Reach {
 
   /// What differs beyond the fault, each as a question that names it.
   var concerns: [RemedyEffect.Concern] {
-    let sentences = edit.otherReaders + remedy.operations.compactMap(unloadedFiles) + cutOffProxies
+    let sentences = edit.otherReaders + remedy.operations.compactMap(unloadedFiles)
     return services.sorted().compactMap(concern) + sentences.map { Concern($0) }
+      + cutOffProxies.map { Concern(note: $0) }
   }
 
   private func concern(about name: String) -> Concern? {
     let standing = evidence.standing(of: name)
     guard !standing.mayChange, standing != .working || !failsSilently(name) else { return nil }
+    let hasExited = FileMismatch.Kind(rawValue: remedy.cause)?.isOwnExit == true
+    if hasExited, standing == .stopped, operated == [name] { return nil }
     let subject = "\(name) \(standing.rawValue)"
     guard operated.contains(name) else {
       let what = edit.changes[name, default: []].listed(max: 3)
@@ -48,8 +52,10 @@ struct Reach {
     let isOfCluster =
       evidence.clusterNodes.contains(name) && evidence.clusterNodes.contains(where: evidence.isUp)
     if standing.isIdle {
-      let kind: RemedyEffect.Kind = isOfCluster ? .interruptsCluster : .needsAnswer
-      return Concern("\(subject); this starts it.", kind: kind)
+      let text = "\(subject); this starts it."
+      if isOfCluster { return Concern(text, kind: .interruptsCluster) }
+      // A job that nobody has started may change data, and `OperationTable` knows only repeated ones.
+      return standing == .stopped ? Concern(note: text) : Concern(text)
     }
     // `OperationTable` names what a cluster and a store lose.
     guard !isOfCluster, !evidence.model.holdsState(name) else { return nil }

@@ -37,7 +37,7 @@ extension DeployedService {
     return written?.node[path: path] == nil ? short : path.joined(separator: ".")
   }
 
-  private var memoryLimit: Int? {
+  var memoryLimit: Int? {
     let limit = written?.memoryLimit?.value ?? inspection?.limits.memory ?? 0
     return (1..<(1 << 50)).contains(limit) ? limit : nil
   }

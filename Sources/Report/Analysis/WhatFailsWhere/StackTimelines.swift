@@ -87,6 +87,7 @@ final class StackTimelines {
         || own.contains { $0.values["listening"] != nil }
       timeline.declaresPorts =
         composed[name]?.ports.isEmpty == false
+      timeline.isMeantToRun = inspections[name].map(stack.model.isMeantToRun) ?? false
       timeline.isListening = listening[name]
       timeline.isWanted = isWanted(name, runningProjects)
       timeline.dependencies = stack.model.dependencies(of: name)

@@ -91,8 +91,8 @@ struct FileExcerpt: Equatable {
     guard !edit.new.isEmpty else { return "remove this" }
     // For `./data:/data:ro`, write "remove :ro" instead of "should be data".
     if edit.old.hasPrefix(edit.new + ":") { return "remove " + edit.old.dropFirst(edit.new.count) }
-    // A line whose indentation changes is part of a rewritten block.
-    if edit.new.hasPrefix(" ") { return "change this as the fix shows" }
+    // A line whose indentation changes, or that becomes a key, is part of a rewritten block.
+    if edit.new.hasPrefix(" ") || edit.new.hasSuffix(":") { return "change this as the fix shows" }
     return "change this to \(edit.new)"
   }
 

@@ -164,6 +164,7 @@ extension JSONRenderer {
       "cause": .string(remedy.cause),
       "title": .string(remedy.title),
       "danger": .optional(remedy.danger),
+      "note": .optional(remedy.note),
       "steps": .array(
         remedy.steps.map {
           .members([

@@ -215,9 +215,10 @@ struct ReportPage {
       let diff = (remedy.patch?.text).asList.map(Block.diff)
       let editing = remedy.steps.firstIndex(where: \.appliesEdits)
       let steps = remedy.steps.enumerated().map { Self.item($1, diff: $0 == editing ? diff : []) }
-      let warning = remedy.danger.asList.map { _ in
-        Block.paragraph(Inline("Read the danger above first, and keep the order.", .strong))
-      }
+      let warning =
+        remedy.danger.asList.map { _ in
+          Block.paragraph(Inline("Read the danger above first, and keep the order.", .strong))
+        } + remedy.note.asList.map { note in Block.paragraph(Inline(note)) }
       let isRepeated = remedy.steps.first?.task.hasPrefix(remedy.title) == true
       return Section(
         name(ofFix: index), subject: Inline(isRepeated ? "" : remedy.title),

@@ -127,6 +127,7 @@ struct TerminalAnswer {
     guard let remedy = fault.remedy else { return }
     let outline = FixOutline(remedy, marksEdits: fault.cause?.showsOwnLines != true)
     if let danger = outline.danger { page.remark("danger", .bad, danger) }
+    if let note = remedy.note { page.remark("note", .caution, note) }
     if let fixCommand, canApply, remedy.isAutomatic {
       page.remark("fix", .good, remedy.title)
       page.verbatim(outline.diff.joined(separator: "\n"), indent: 2, style: TextStyle.ofDiff)

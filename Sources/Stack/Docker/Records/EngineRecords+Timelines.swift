@@ -111,7 +111,7 @@ extension EngineRecords {
   {
     let isCalled = services.flatMap(\.symptoms).contains { $0.peers.contains(service.name) }
     let hasFailed = service.symptoms.contains { $0.level >= .error || $0.failureClass != nil }
-    return !service.isServer && !isCalled && !hasFailed
+    return !service.isServer && !service.isMeantToRun && !isCalled && !hasFailed
       && container(of: service.name)?.state.health == nil
   }
 

@@ -69,9 +69,11 @@ struct PathMismatches {
   // MARK: The image has it
 
   func hiddenByMount(_ path: String) -> FileMismatch? {
-    guard let mount = process.service?.mount(holding: path), let source = mount.projectSource,
+    guard let mount = process.service?.mount(holding: path),
       let inner = ImagePath.remainder(of: path, below: mount.target),
-      build.listing.presence(of: ImagePath.joined(source, inner)) == .absent,
+      mount.projectSource.map({ source in
+        isEmpty(mount) || build.listing.presence(of: ImagePath.joined(source, inner)) == .absent
+      }) ?? (mount.kind == .volume),
       let line = image.state.files[path]?.line
         ?? stepBringingOutput(at: path, below: mount.target)?.line,
       let compose = process.stack.text(of: mount.origin.file)
@@ -80,12 +82,16 @@ struct PathMismatches {
       "the mount at \(mount.target) hides \(path), which \(image.dockerfile.path):\(line) puts into the image"
     let mismatch = FileMismatch(
       .hiddenByMount, statement,
-      at: compose.place(compose.lines(of: mount.origin), marking: mount.target)
+      at: compose.place(compose.lines(of: mount.origin), marking: mount.target))
+    let corrected = HidingMount(
+      mount: mount, isEmpty: isEmpty(mount), compose: compose, build: build
     )
-    .corrected(
-      "Mount only the folders below \(mount.target) that hold your sources or data",
-      needsBuild: false)
-    return image.state.files[path] == nil ? mismatch.asLikely : mismatch
+    .corrected(mismatch, hiding: inner, copiedFrom: image.state.files[path]?.source)
+    return image.state.files[path] == nil ? corrected.asLikely : corrected
+  }
+
+  private func isEmpty(_ mount: VolumeMount) -> Bool {
+    process.stack.isEmpty(mount.target, in: process.service?.name ?? "")
   }
 
   /// The step that compiles what the command starts, or copies it from another stage.

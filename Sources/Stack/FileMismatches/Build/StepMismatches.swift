@@ -100,7 +100,7 @@ struct StepMismatches {
     }
     return mismatch.corrected(
       "Install \(successors.listed(max: 3)) instead", by: edited,
-      caution: differences.isEmpty ? nil : differences.joined(separator: ". ") + ".")
+      note: differences.isEmpty ? nil : differences.joined(separator: ". ") + ".")
   }
 
   private func goneVersions(_ errors: [StatedError]) -> FileMismatch? {
@@ -120,7 +120,7 @@ struct StepMismatches {
     )
     .corrected(
       "Install the version that is available", by: edited,
-      caution: "The version may be pinned on purpose.")
+      note: "The version may be pinned on purpose.")
   }
 
   private func goneRelease(_ error: StatedError) -> FileMismatch? {

@@ -95,7 +95,7 @@ package struct EngineRefusal {
       : "move the other service"
     return mismatch.corrected(
       "Publish another host port", by: edited,
-      caution: "Clients of \(service.name) then need the new port. To keep \(port), \(way).",
+      note: "Clients of \(service.name) then need the new port. To keep \(port), \(way).",
       needsBuild: false)
   }
 }

@@ -8,8 +8,10 @@ package struct FileCorrection: Sendable {
   package var command: (words: [String], folder: String)?
   /// What the user has to do after the edit, before anything can start.
   package var remainingTask: String?
-  /// What the edit changes besides the fault.
+  /// What the edit could lose or expose.
   package var caution: String?
+  /// What else it changes besides the fault.
+  package var note: String?
   /// Whether a change by hand takes effect only in a new image.
   package var needsBuild: Bool = true
   /// Whether the image has to be pulled again, although the engine has its tag.

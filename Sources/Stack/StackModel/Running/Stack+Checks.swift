@@ -36,6 +36,13 @@ extension Stack {
 
   // MARK: Storage
 
+  /// Whether a check has seen that a mounted folder of a service has no entries.
+  package func isEmpty(_ path: String, in service: String) -> Bool {
+    engine.checked.contains { container, check in
+      container.service == service && check.paths[path]?.entries == []
+    }
+  }
+
   /// The closed mounts that a permission error names, and the first closed data folder of another service.
   ///
   /// Only one data folder is given, so that the values of its finding belong to one service.

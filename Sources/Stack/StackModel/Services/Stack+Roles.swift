@@ -1,5 +1,5 @@
 import ComposeFile
-import Docker
+package import Docker
 
 /// What a service is there for, as far as it decides what its start repeats and its stop loses.
 extension Stack {
@@ -34,6 +34,26 @@ extension Stack {
     let runsImageOfServer = service.commandWords.isEmpty && !container.exposedPorts.isEmpty
     let hasServerKeys = ["expose", "healthcheck"].contains { service.node[$0] != nil }
     return !container.state.isRunning && !runsImageOfServer && !hasServerKeys
+  }
+
+  /// Whether a container is set up to run until it is stopped, so that even status 0 is a fault.
+  ///
+  /// A job often borrows the image of a server, so the image counts only with its own command.
+  package func isMeantToRun(_ container: ContainerInspection) -> Bool {
+    guard !awaitedToEnd.contains(container.service) else { return false }
+    if BackgroundStart(of: container) != nil { return true }
+    guard let service = service(named: container.service), !service.looksOneShot else {
+      return false
+    }
+    let isChecked = service.healthcheck.map { check in check.test != .disabled } ?? false
+    let words = service.name.lowercased().split { character in !character.isLetter }
+    let isNamedAsJob = words.contains { word in Self.jobWords.contains(String(word)) }
+    let runsProduct =
+      service.product != nil && service.build == nil && service.entrypoint == nil
+      && service.commandWords.first?.hasPrefix("-") != false
+    // Through a YAML anchor, a job gets the health check of the server that it prepares.
+    return !service.ports.isEmpty || !clients(of: service).isEmpty
+      || !isNamedAsJob && (isChecked || !service.exposed.isEmpty || runsProduct)
   }
 
   /// Whether a service is a database, a cache or a broker, by its image or by its clients' settings.

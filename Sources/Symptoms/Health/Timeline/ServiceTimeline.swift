@@ -89,6 +89,8 @@ package struct ServiceTimeline: Equatable, Sendable {
   package var isServer = false
   /// Whether its compose file gives it a port; a worker has the `EXPOSE` of its server's image too.
   package var declaresPorts = false
+  /// Whether it is set up to run until it is stopped, so that no exit completes it.
+  package var isMeantToRun: Bool = false
   /// Whether it has a listening socket; nil unless its sockets were read.
   package var isListening: Bool?
   /// Nil unless the engine's clock shows the age of its run.
@@ -168,7 +170,7 @@ package struct ServiceTimeline: Equatable, Sendable {
   }
 
   /// Whether it exited with status 0 and is not a server.
-  var isFinishedJob: Bool { container?.hasFinished == true && !isServer }
+  var isFinishedJob: Bool { container?.hasFinished == true && !isServer && !isMeantToRun }
 
   /// Whether a ready line, a success, or work since a restart shows that the present run works.
   var hasServed: Bool {

@@ -199,12 +199,16 @@ struct ReachTests {
     #expect(SemicolonEditor.correction(of: lines, named)?.text == corrected)
   }
 
-  @Test func aClientThatGaveUpIsStartedBesideItsRunningServer() {
+  @Test func aClientThatGaveUpWaitsForItsServerAndARestartIsOnlyAWorkaround() {
     var stack = PlannedStack("app:\n  image: app\n  depends_on: [db]\ndb:\n  image: postgres")
     stack.found("container/gave-up-early", "app", ["service": ["db"]])
     stack.run("db", .healthy)
     stack.run("app", .failing, containers: ["exited"])
-    #expect(stack.remedy(.notReadyYet, of: "app").commands == ["docker compose -p shop start app"])
+    let remedy = stack.remedy(.notReadyYet, of: "app")
+    #expect(remedy.after.contains("service_healthy") && remedy.effect.kind == .needsAnswer)
+    #expect(remedy.operations.map(\.service.service) == ["db", "app"])
+    #expect(remedy.trials.last?.commands == ["docker compose -p shop start app"])
+    #expect(remedy.trials.last?.effect.isWorkaround == true)
   }
 }
 

@@ -24,6 +24,11 @@ struct IDCatalog {
       "compose/database-set-after-first-start", "A server lacks the database that its settings name"
     ),
     ("compose/other-account-refused", "A server refuses a user that its variables do not set up"),
+    ("compose/password-cut", "Compose reads a $ in a password as the start of a variable"),
+    ("compose/stored-password-cut", "A server has stored a password that Compose had cut at a $"),
+    ("docker/server-in-background", "A command sends its server to the background, and ends"),
+    ("docker/server-prints-usage", "A server's program prints its usage and exits"),
+    ("docker/server-exits", "A server exits with status 0 right after its start"),
     ("failure/perhaps/", "A log line that only resembles a known kind of error"),
     ("failure/unexplained", "A log ends with an error that logtriage does not know"),
     ("http/requests-failing", "Requests get server errors, or their clients give up waiting"),

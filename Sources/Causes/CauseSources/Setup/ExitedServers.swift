@@ -1,0 +1,88 @@
+import Basics
+import Diagnosis
+import Docker
+import FileMismatches
+import Findings
+import Health
+import Intake
+import StackModel
+
+/// Explains the exit of a server that nobody has stopped, and that reports no error.
+struct ExitedServers: CauseSource {
+  let stack: ObservedStack
+
+  /// No person stops a container this soon after its start.
+  private static let maxSeconds: Double = 3
+  private static let usageLines: Int = 200
+
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    let timelines = incidents.isEmpty ? [:] : stack.evidence.engine.timelines
+    return incidents.filter { incident in !stack.clusterNodes.contains(incident.root) }.compactMap {
+      incident in
+      var candidate = servicesAndStoppedPeers(of: incident).firstResult { name in
+        timelines[name].flatMap { timeline in self.candidate(for: name, timeline) }
+      }
+      candidate?.cause.incident = incident.root
+      return candidate
+    }
+  }
+
+  /// A server that looks like a finished job belongs to no incident, but its clients miss it.
+  private func servicesAndStoppedPeers(of incident: IncidentSymptoms) -> [String] {
+    let refusal = stack.findings.finding(
+      "container/peer-not-running", about: .service(incident.root))
+    return incident.services.union(refusal?.values["service"] ?? []).sorted()
+  }
+
+  private func candidate(for name: String, _ timeline: ContainerTimeline) -> Candidate? {
+    let isLooping = timeline.isCrashLoop(at: stack.evidence.engine.now)
+    guard let container = stack.container(of: name), isLooping || timeline.phase == .exited else {
+      return nil
+    }
+    let status = timeline.phase == .running ? timeline.crashes.last?.exitCode : timeline.exitCode
+    let chain = FailingProcess(containerOf: name, in: stack.model).unreadCommandChain
+    if status == 0, let chain { return stack.candidate(of: chain, in: name, quoting: nil) }
+    guard !timeline.wasStopped, !stack.model.awaitedToEnd.contains(name) else { return nil }
+    let server = ExitedServer(container, in: stack.model)
+    // A program that is in the foreground after all has run for a while, and was then stopped.
+    let seconds = timeline.started.flatMap { start in timeline.finished?.seconds(since: start) }
+    let isEarly = isLooping || seconds ?? .infinity <= HealthPolicy.startPeriod
+    guard isEarly else { return nil }
+    if status ?? 0 == 0, let mismatch = server.inBackground {
+      return stack.candidate(of: mismatch, in: name, quoting: nil)
+    }
+    let line = stack.decisive[name]
+    guard stack.model.isMeantToRun(container), line.flatMap(stack.trace) == nil else { return nil }
+    if let usage = UsageText(stack.lastLines(Self.usageLines, of: name)), !usage.rejectsArgument,
+      status == 0 || usage.serverSubcommand != nil || line?.failureClass == nil
+    {
+      let mismatch = server.printingUsage(offering: usage.serverSubcommand)
+      return stack.candidate(of: mismatch, in: name, quoting: nil)
+    }
+    let isSeenToEnd = timeline.crashes.last?.end != nil
+    guard status == 0, line?.failureClass == nil, stack.errors[name, default: []].isEmpty,
+      isLooping || isSeenToEnd || seconds ?? .infinity <= Self.maxSeconds
+    else { return nil }
+    var candidate = stack.candidate(of: server.withoutReason, in: name, quoting: nil)
+    candidate.ground = .earlyExit
+    return candidate
+  }
+}
+
+extension ObservedStack {
+  /// The bytes of a service's log; empty if it is not at hand.
+  func log(of service: String) -> [UInt8] {
+    let source = logs.first { log in log.service == service }?.sources.last
+    return source.flatMap(evidence.readFile) ?? []
+  }
+
+  /// The last lines of a service's log, without the engine's times.
+  func lastLines(_ count: Int, of service: String) -> [String] {
+    log(of: service).suffix(64 << 10).split(separator: 0x0A).suffix(count).map { bytes in
+      let line = String(decoding: bytes, as: UTF8.self)
+      let stamp = line.prefix { character in character != " " }
+      return Timestamp(rfc3339: String(stamp)) == nil
+        ? line : String(line.dropFirst(stamp.count + 1))
+    }
+  }
+}
