@@ -16,8 +16,11 @@ rules:
       - 'Not current leader'
       - 'InconsistentClusterIdException'
       - 'failed to reach primary view'
-      - 'Cannot achieve consistency level'
       - 'memberlist: Marking {node} as failed, suspect timeout reached'
+  # The replicas have answered if a read fails on their differences.
+  - class: cluster-membership
+    match: 'Cannot achieve consistency level'
+    unless: ['deleted on another replica', 'source object changed during repair']
   - role: hint
     class: cluster-membership
     match:

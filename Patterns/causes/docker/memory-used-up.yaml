@@ -24,7 +24,7 @@ leads-to:
   - app/worker-timeout
   - failure/peer-unreachable
   - weaviate/node-down
-explains: [a-stopped-service, weaviate/api/client-timeout, app/slow-peer, nginx/upstream-timeout]
+explains: [a-stopped-service, weaviate/api/client-timeout, weaviate/api/write-timeout, app/slow-peer, nginx/upstream-timeout]
 next-check:
   command: 'docker stats --no-stream {container}'
   why: 'this command shows the memory usage and the limit'

@@ -28,21 +28,23 @@ remedy:
     - compose/weaviate/for-error/permissions
   steps:
     - do: >-
-        With a root user's key, find a role that allows {compose/weaviate/for-error/role:needed}:
-        GET /v1/authz/roles
+        If that is wanted, add it to a role that only this user has, as a root user: POST
+        /v1/authz/roles/ROLE/add-permissions with {compose/weaviate/for-error/role:request}
       when: [compose/weaviate/for-error/role]
-    - do: >-
-        If {compose/weaviate/for-error/role:user} should have that role, assign it; no restart is
-        needed: POST /v1/authz/users/{compose/weaviate/for-error/role:user}/assign with
-        {"roles": ["ROLE"], "userType": "db"}, or "oidc" for a user of OIDC
+      otherwise:
+        - do: >-
+            If that is wanted, add only this permission to a role that only this user has, as a root
+            user: POST /v1/authz/roles/ROLE/add-permissions
+    - do: Without such a role, create and assign one. Do not assign admin, which allows everything
       when: [compose/weaviate/for-error/role]
     - do: Give the user the permission that it should have
       unless: [compose/weaviate/for-error/role]
       set: {}
       otherwise:
         - do: >-
-            If the user should have this permission, add it to the right admin list, or assign it a
-            role with a root user's key. Otherwise give the client another key
+            If the user should have this permission, grant no more than that: a role with only this
+            permission, or AUTHORIZATION_ADMINLIST_READONLY_USERS for reading. A user in
+            AUTHORIZATION_ADMINLIST_USERS may also delete everything. Otherwise give the client another key
     - do: Recreate {service}; a restart would keep the old settings
       unless: [compose/weaviate/for-error/role]
       for-each: compose/weaviate/for-error/permissions

@@ -107,6 +107,26 @@ rules:
       no-match:
         - '{"action":"raft-net","error":"write: broken pipe","level":"error","msg":"failed to flush response","time":"2026-01-02T03:04:05Z"}'
 
+  - id: weaviate/api/write-timeout
+    title: A request took longer than the server's --write-timeout
+    severity: warning
+    match: 'i/o timeout'
+    in: message
+    where:
+      hint: '--write-timeout'
+      error: '^write tcp'
+    proves: The node finished the request too late to send its answer, and closed the connection.
+    proves-not: That the request had no effect.
+    also:
+      - weaviate/api/client-timeout
+    source: weaviate/weaviate adapters/handlers/rest/panics_middleware.go @v1.32.5
+    examples:
+      match:
+        - '{"error":"write tcp 172.21.0.3:8080->172.21.0.4:40100: i/o timeout","hint":"Try --write-timeout=600s","level":"error","method":"POST","msg":"i/o timeout","path":{"Host":"","Path":"/v1/graphql"},"time":"2026-01-02T03:04:05Z"}'
+      no-match:
+        - '{"error":"read tcp 172.21.0.3:8080->172.21.0.4:40100: i/o timeout","hint":"Try --write-timeout=600s","level":"error","method":"POST","msg":"i/o timeout","path":{"Host":"","Path":"/v1/graphql"},"time":"2026-01-02T03:04:05Z"}'
+        - '{"action":"raft-net","error":"write tcp 172.21.0.3:8300->172.21.0.4:40100: i/o timeout","level":"error","msg":"failed to flush response","time":"2026-01-02T03:04:05Z"}'
+
   - id: weaviate/api/client-timeout
     title: A request exceeded the server's time limit
     severity: warning

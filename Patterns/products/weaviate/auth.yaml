@@ -96,6 +96,10 @@ rules:
     match:
       - 'user ''{user}''{} has insufficient permissions to {permission:rest}'
       - 'forbidden action: user {user:word} has insufficient permissions to {permission:rest}'
+    unless: &anonymous
+      - 'user ''anonymous'' has insufficient permissions'
+      - 'user \''anonymous\'' has insufficient permissions'
+      - 'user anonymous has insufficient permissions'
     proves: The named user has no permission to do this; the line appears in the log of the client or of the server.
     proves-not: That it should be allowed.
     also:
@@ -107,6 +111,21 @@ rules:
         - 'Error: 403 {''message'': ''authorization, forbidden action: user \''anna\'' has insufficient permissions to R [data/Note]''}'
       no-match:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
+
+  - id: weaviate/auth/anonymous-forbidden
+    title: A caller without a key lacks a permission
+    severity: warning
+    match: *anonymous
+    proves: The caller sent no key, and anonymous users may not do this.
+    proves-not: That it has no key; it may only fail to send it.
+    also:
+      - weaviate/api/request-failed
+    source: weaviate/weaviate usecases/auth/authorization/adminlist/authorizer.go @v1.27.27
+    examples:
+      match:
+        - 'ERROR status code: 403, error: {"error":[{"message":"forbidden: user ''anonymous'' has insufficient permissions to create schema/objects"}]}'
+      no-match:
+        - 'ERROR status code: 403, error: {"error":[{"message":"forbidden: user ''anna'' has insufficient permissions to create schema/objects"}]}'
 
   - id: weaviate/auth/key-refused
     title: A caller sent an invalid API key

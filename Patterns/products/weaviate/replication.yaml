@@ -88,6 +88,7 @@ rules:
     title: A request could not reach its consistency level
     severity: error
     match: 'cannot achieve consistency level "{level}"'
+    unless: ['deleted on another replica', 'source object changed during repair']
     proves: Not enough replicas answered for this consistency level, and the request failed.
     proves-not: 'Why: the lines of the same moment name the peer.'
     also:
@@ -98,6 +99,23 @@ rules:
         - '{"action":"requests_total","api":"rest","class_name":"Docs","error":"cannot achieve consistency level \"ALL\": read error","level":"error","msg":"unexpected error","query_type":"objects","time":"2026-01-02T03:04:05Z"}'
       no-match:
         - '{"level":"error","msg":"broadcast: cannot reach enough replicas","op":"put","time":"2026-01-02T03:04:05Z"}'
+        - '{"error":"cannot achieve consistency level \"ALL\": read repair error: conflict: object has been deleted on another replica","level":"error","msg":"unexpected error","time":"2026-01-02T03:04:05Z"}'
+
+  - id: weaviate/replication/delete-conflict
+    title: A read met an object that another replica has deleted
+    severity: warning
+    match: 'read repair error: conflict: object has been deleted on another replica'
+    proves: The replicas answered, and one has missed a delete or a later write.
+    proves-not: That the cluster is split, or that data is lost.
+    also:
+      - weaviate/replication/repair-failed
+      - weaviate/api/request-failed
+    source: weaviate/weaviate usecases/replica/errors/errors.go
+    examples:
+      match:
+        - '{"error":"cannot achieve consistency level \"QUORUM\": read repair error: conflict: object has been deleted on another replica","level":"error","msg":"unexpected error","time":"2026-01-02T03:04:05Z"}'
+      no-match:
+        - '{"error":"cannot achieve consistency level \"ALL\": read error","level":"error","msg":"unexpected error","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/replication/digest-odd
     title: Asynchronous replication found an unusable entry

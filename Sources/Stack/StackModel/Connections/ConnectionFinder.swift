@@ -21,6 +21,7 @@ struct ConnectionFinder {
   ]
   private static let peerWords: Set<String> = ["CACHE", "QUEUE", "BROKER", "SMTP"]
   private static let maxConnections = 128
+  static let anyAddress: String = "0.0.0.0"
 
   var connections: [Connection] {
     // The name of an nginx `upstream` block is no host.
@@ -53,7 +54,8 @@ struct ConnectionFinder {
     // HAProxy's `server` has a name and options beside its address.
     let allowsBareHost = isUpstream ? setting.name != "server" : family != nil
     let addresses = Address.all(in: text, allowsBareHost: allowsBareHost)
-    guard let first = addresses.first, first.host != "0.0.0.0", !first.host.hasPrefix("unix"),
+    guard let first = addresses.first, !first.host.hasPrefix("unix"),
+      first.host != Self.anyAddress || namesServer(words, scheme: first.scheme),
       !OwnAddress.isOwn(words), first.host.contains(where: { !$0.isNumber })
     else { return nil }
     let isNamed = peers.contains(String(first.host))
@@ -70,6 +72,14 @@ struct ConnectionFinder {
       setting: setting, addresses: addresses,
       family: family ?? SettingRole.url.families(of: words).first?.words ?? words,
       isUpstream: isUpstream)
+  }
+
+  /// Whether a key or a scheme says which server is meant; 0.0.0.0 is mostly an address to listen on.
+  private func namesServer(_ words: [String], scheme: String?) -> Bool {
+    let stem: ArraySlice<String> = words.dropLast()
+    return scheme.flatMap(Product.implied) != nil || Product.implied(words: stem) != nil
+      || stem.contains(where: Connection.databaseWords.contains)
+      || !stem.isEmpty && peers.contains { KeyWords.of($0) == Array(stem) }
   }
 
   private func connection(_ address: Address, _ candidate: Candidate, _ families: SettingFamilies)

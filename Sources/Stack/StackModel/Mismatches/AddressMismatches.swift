@@ -15,6 +15,7 @@ struct AddressMismatches {
       return stack.canReach(client, server) ? port(of: server) : noSharedNetwork(with: server)
     }
     if endpoint.isLoopback { return localhost }
+    if let mismatch = hostPortOfOtherService { return mismatch }
     guard !client.hasHostName(endpoint.host), !stack.mayResolve(endpoint.host, client) else {
       return nil
     }
@@ -57,7 +58,7 @@ struct AddressMismatches {
       intended.isOfItsKind && endpoint.scheme?.hasPrefix("http") != true || connection.isUpstream
       || intended.isSure && client.ports.isEmpty && !isPublicAddress(of: intended.service)
     let certainty: SettingMismatch.Certainty =
-      !isOwnUse
+      !isOwnUse || endpoint.host == ConnectionFinder.anyAddress
       ? .doubtful : seen.isSettled && intended.isOfItsKind && intended.isSure ? .proven : .likely
     return wrongHost(.localhost, intended, certainty, "that is \(client.name) itself")
   }
@@ -105,6 +106,38 @@ struct AddressMismatches {
   }
 
   // MARK: Ports
+
+  /// The address is a port of the host, which another service publishes than the one that is meant.
+  private var hostPortOfOtherService: SettingMismatch? {
+    let gateways = client.extraHosts.filter { $0.address.value == "host-gateway" }.map(\.name)
+    guard (gateways + Self.hostAddresses).contains(endpoint.host), let port = connection.port,
+      !endpoint.host.contains(where: \.isLetter) || stack.mayResolve(endpoint.host, client),
+      let requested = connection.requestedPort, connection.product != nil,
+      let intended = IntendedServer(for: connection, of: client, in: stack), intended.isOfItsKind
+    else { return nil }
+    let server: ComposeService = intended.service
+    let holders: [ComposeService] = stack.services.filter { service in
+      service.ports.contains { $0.published?.contains(requested) == true }
+    }
+    // A service that uses the server may be a proxy in front of it.
+    let users: [String] = stack.clients(of: server).map(\.name).filter { $0 != client.name }
+    guard holders.count == 1, let holder = holders.first, !users.contains(holder.name),
+      holder.product?.kind != server.product?.kind,
+      let right = rightPort(of: server, among: stack.ports(of: server))
+    else { return nil }
+    return SettingMismatch(
+      kind: .port, service: client.name, wrong: port, statement: port.statement(as: "port"),
+      note: "that port of the host leads to \(holder.name); \(server.name) listens on \(right)",
+      certainty: .possible, connection: connection, server: server.name,
+      source: holder.evidence(of: "ports"),
+      corrections: [
+        SettingMismatch.Correction(connection.host, server.name),
+        SettingMismatch.Correction(port, "\(right)"),
+      ])
+  }
+
+  /// The name of the host, and its address on the engine's default network.
+  private static let hostAddresses: [String] = ["host.docker.internal", "172.17.0.1"]
 
   /// The container's port behind the requested one, where that is a port of the host.
   private func publishedTarget(in server: ComposeService) -> Int? {

@@ -17,7 +17,7 @@ struct ConnectionNames: Sendable {
       guard mismatch.kind.isOfAddress else {
         return [endpoint.user, endpoint.database, endpoint.host].compactMap { $0 }
       }
-      return (endpoint.isLoopback ? Self.loopback : [endpoint.host])
+      return (endpoint.isLoopback ? Self.loopback : []) + [endpoint.host]
         + [connection.requestedPort].compactMap { $0.map(String.init) }
     }
     let setting = mismatch.wrong.setting

@@ -46,6 +46,10 @@ struct TargetChange {
         "\(wrong) may refer to a different server than \(right). Give \(client) the address of "
         + "that server, \(orElse)"
     case .port:
+      if let connection = mismatch.connection, stack.server(of: connection) == nil {
+        return "That port of the host belongs to another service. Keep it if that service stands "
+          + "in front of \(server.name), \(orElse)"
+      }
       guard let other = similarServers.first(where: hasPort), !publishesPort else {
         return mayOpenPortLater
           ? "\(server.name) may still open that port, and its other one may be private. Wait, \(orElse)"

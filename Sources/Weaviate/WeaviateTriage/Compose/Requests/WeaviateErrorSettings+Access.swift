@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import Findings
 import StackModel
@@ -11,6 +12,7 @@ extension WeaviateErrorSettings {
   var accessFindings: [Finding] {
     nodes(errors("auth/keys-invalid")).compactMap(keyLists) + keysOff + clientKeys
       + nodes(errors("auth/forbidden", "auth/denied")).compactMap(permissions) + roles
+      + unsentKeys
   }
 
   private func keyLists(_ node: WeaviateNode) -> Finding? {
@@ -77,6 +79,21 @@ extension WeaviateErrorSettings {
     }
   }
 
+  /// A client without a key may not do its work; which key it gets is the owner's decision.
+  private var unsentKeys: [Finding] {
+    clients(errors("auth/anonymous-forbidden")).map { client in
+      let key: EnvironmentVariable? = Self.key(of: client)
+      let title: String? = key.map { key in
+        "\(key.name) of \(client.name) is " + (key.value.isEmpty ? "empty" : "not sent")
+      }
+      var found = finding(
+        "key-not-sent", client, title ?? "\(client.name) sends no key",
+        objects: key.map { [$0.name] } ?? [])
+      found.values["variable"] = key.map { [$0.name] }
+      return found
+    }
+  }
+
   /// The only variable that looks like a client's key for Weaviate, such as `WEAVIATE_KEY`.
   private static func key(of client: ComposeService) -> EnvironmentVariable? {
     let keys = client.environment.filter { variable in
@@ -97,21 +114,16 @@ extension WeaviateErrorSettings {
     guard users.count == 1, let user = users.first,
       let node = nodes(errors).first(where: \.hasRoles), permissions(node) == nil
     else { return [] }
-    // `create_data [[Domain: data, Collection: Policy, Tenant: *]]`
-    let lacking = errors.flatMap { $0.values["permission"] ?? [] }.map { text -> String in
-      let action = text.prefix { $0.isLetter || $0 == "_" }
-      let collection = text.firstRange(of: "Collection: ").map {
-        text[$0.upperBound...].prefix { $0.isLetter || $0.isNumber || $0 == "_" }
-      }
-      return collection.flatMap { $0.isEmpty ? nil : "\(action) on \($0)" } ?? String(action)
-    }
-    let permission = lacking.first
+    let lacking = errors.lazy.flatMap { $0.values["permission"] ?? [] }.compactMap(Permission.init)
+      .first
+    let permission: String? = lacking?.phrase
     var found = finding(
       "role", node.service, "No role of \(user) allows \(permission ?? "its request")",
       objects: ["AUTHORIZATION_RBAC_ENABLED"])
     found.values["object"] = [user]
     found.values["user"] = [user]
     found.values["needed"] = [permission ?? "its request"]
+    found.values["request"] = lacking?.requestBody.map { [$0] }
     return [found]
   }
 
@@ -126,5 +138,42 @@ extension WeaviateErrorSettings {
       "permissions", node.service,
       "\(node.service.name) lets only \(lists[0]) write, and only \(lists[1]) read besides",
       objects: lists)
+  }
+}
+
+/// One action on one collection, as a refusal names it.
+private struct Permission {
+  private let action: Substring
+  private let domain: Substring?
+  private let collection: Substring?
+  private let tenant: Substring?
+
+  /// The domains whose permissions are limited by a collection alone, or also by a tenant.
+  private static let tenantDomains: Set<Substring> = ["data", "tenants"]
+  private static let domains: Set<Substring> = tenantDomains.union(["collections", "backups"])
+
+  /// Reads `create_data [[Domain: data, Collection: Policy, Tenant: *]]`.
+  init?(_ text: String) {
+    func value(of label: String) -> Substring? {
+      guard let end = text.firstRange(of: "\(label): ")?.upperBound else { return nil }
+      let name: Substring = text[end...].prefix { $0.isAlphanumeric(or: "_-") }
+      return name.isEmpty ? nil : name
+    }
+    action = text.prefix { $0.isAlphanumeric(or: "_") }
+    guard !action.isEmpty else { return nil }
+    (domain, collection, tenant) = (
+      value(of: "Domain"), value(of: "Collection"), value(of: "Tenant")
+    )
+  }
+
+  var phrase: String { collection.map { "\(action) on \($0)" } ?? String(action) }
+
+  /// The body of `add-permissions` that allows this and no more; nil for other kinds of permission.
+  var requestBody: String? {
+    guard let domain, Self.domains.contains(domain), let collection else { return nil }
+    let limit: String? =
+      Self.tenantDomains.contains(domain) ? tenant.map { #", "tenant": "\#($0)""# } : nil
+    let scope = #"{"collection": "\#(collection)"\#(limit ?? "")}"#
+    return #"{"permissions": [{"action": "\#(action)", "\#(domain)": \#(scope)}]}"#
   }
 }
