@@ -12,7 +12,7 @@
     changeable-path, mount-folder, mount-data, file-source, exec, logs, all-logs, start, start-all,
     stop, restart, up, up-all, recreate, rebuild, sql, redis-cli, listeners, compose, compose-file,
     "define:ready", "define:back", "define:count", "define:old", "define:adopt", "define:gather",
-    "define:names"]
+    "define:names", "cluster:guarded-up"]
 - names: [
     weaviate.curl, weaviate.version, weaviate.endpoints, weaviate.nodes, weaviate.services,
     weaviate.ports, weaviate.pairs, weaviate.together, weaviate.count, weaviate.named,

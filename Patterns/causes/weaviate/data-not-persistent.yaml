@@ -8,6 +8,7 @@ applies-to: weaviate
 evidence:
   - {finding: compose/weaviate/data-path-not-on-volume, expected: true}
   - {finding: container/recreated, counts: 0}
+  - {finding: weaviate/replaced-empty, counts: 0}
   - {finding: weaviate/api/holds-nothing, expected: true}
   - {finding: weaviate/api/replica-empty, counts: 2}
   - {finding: weaviate/startup/schema-empty, counts: 0, expected: true}
@@ -16,8 +17,11 @@ evidence:
 leads-to: [weaviate/collection-missing, weaviate/objects-lost]
 requires:
   - [compose/weaviate/data-path-not-on-volume]
-  - [container/recreated, weaviate/startup/schema-empty, weaviate/request/no-schema]
+  - [container/recreated, weaviate/replaced-empty, weaviate/request/no-schema, weaviate/api/replica-empty]
   - [weaviate/api/holds-nothing, weaviate/api/replica-empty, weaviate/startup/schema-empty, weaviate/request/no-schema]
+refuted-by:
+  - finding: weaviate/data-elsewhere
+    because: a volume of the node has the files of a node
 risk-when:
   - finding: compose/weaviate/data-path-not-on-volume
     explanation: >-
@@ -37,7 +41,8 @@ remedy:
         have the data. Copy its data path with docker cp into an archive in this folder, named after
         the service and ending in -old.tar
       optional: true
-      when: [weaviate/api/holds-nothing]
+      when: [container/recreated, weaviate/replaced-empty, weaviate/request/no-schema]
+      unless: [weaviate/api/replicas-alike]
       why: >-
         only you can tell such a container from one of another project. Compose removes the
         containers that it replaces; then only a backup has the data
@@ -56,17 +61,17 @@ remedy:
       command: '{cluster:load} --into {found.mounts} --yes {service}'
       otherwise: []
     - do: Start the nodes with the new settings
-      command: '{cluster:up}'
+      command: '{cluster:guarded-up}'
     - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
       otherwise: []
     - do: Verify that the nodes form one cluster with matching, readable replicas
-      unless: [weaviate/api/holds-nothing]
+      unless: [weaviate/earlier-data-gone]
       command: '{cluster:verify}'
       otherwise: []
     - do: Verify that the nodes form one cluster, and list what was already lost
-      when: [weaviate/api/holds-nothing]
+      when: [weaviate/earlier-data-gone]
       command: "{cluster:verify} --lost 'the earlier containers'"
       otherwise: []
 source: recordings data-path-not-on-volume

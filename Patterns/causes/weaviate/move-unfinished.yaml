@@ -31,7 +31,7 @@ remedy:
       for-each: weaviate.nodes
       command: '{cluster:load} --into {data-path} --yes {service}'
     - do: Start the nodes with the new settings
-      command: '{cluster:up}'
+      command: '{cluster:guarded-up}'
     - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'

@@ -226,7 +226,11 @@ struct PendingEdits: CauseSource {
   private func risk(_ id: String, _ text: String, endedBy renewal: Remedy) -> Risk {
     var losses = renewal.obstacles.filter { obstacle in obstacle.kind == .unsavedData }.map(
       \.warning)
-    if changes.contains(where: \.isOfVolume) {
+    if !changes.isEmpty, let path = PendingChanges(of: container, in: project).dataLeftBehind {
+      losses.append(
+        "A new container would start without the data that \(name) has in \(path) now. Undo that "
+          + "edit, or move the data first.")
+    } else if changes.contains(where: \.isOfVolume) {
       losses.append("A new container does not get the files that \(name) has at that mount now.")
     }
     let isSafe = losses.isEmpty && !renewal.isDestructive

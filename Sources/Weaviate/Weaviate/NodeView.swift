@@ -138,7 +138,7 @@ extension NodeView {
   private mutating func add(_ value: JSONValue, for response: SavedResponse) {
     let listed = value["nodes"]?.elements.compactMap(NodeStatus.init)
     switch response.request {
-    case .ready, .live, .repair, .damage, .oldData, .unreadVolume:
+    case .ready, .live, .repair, .damage, .oldData, .unreadVolume, .otherData:
       break
     case .comparison(let collection):
       comparisons[collection] = ReplicaComparison(value)

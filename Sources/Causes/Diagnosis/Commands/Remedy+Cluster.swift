@@ -14,6 +14,9 @@ package enum ClusterVerb: String, CaseIterable, Sendable {
 
   /// Its name in the steps of cause files, without the braces.
   package var name: String { "cluster:\(rawValue)" }
+
+  /// The name of `up` for steps that change where the data lies, which guards a single node too.
+  package static let guardedUpName: String = "cluster:guarded-up"
 }
 
 /// A `logtriage cluster` command of a cause file, which `fix --apply` runs without a shell.

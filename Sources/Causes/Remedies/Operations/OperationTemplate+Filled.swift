@@ -63,6 +63,10 @@ extension StepScope {
       let verb = String(name.dropFirst("cluster:".count))
       let nodes = values.names["weaviate.services"] ?? []
       let isNode: (DeployedService) -> Bool = { nodes.contains($0.service) }
+      if name == ClusterVerb.guardedUpName {
+        let guarded = values.clusterCalls[name] == nil ? [] : each(.useVolumes, where: isNode)
+        return guarded + each(.update, where: \.isComposed)
+      }
       if verb == "verify" { return each(.verify, where: isNode) }
       return Self.volumeCommands.contains(verb) ? each(.useVolumes, .update, where: isNode) : []
     }

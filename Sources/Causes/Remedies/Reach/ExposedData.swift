@@ -64,7 +64,7 @@ package struct ExposedData {
   /// What is at stake, and what not to do.
   package var warning: String {
     let name = service.service
-    let place = anonymousMount == nil ? "on no volume" : "on a volume without a name"
+    let place = anonymousMount == nil ? "not on a volume" : "on a volume without a name"
     let start = "The data of \(name) in \(path) is \(place)."
     return isMountWritten
       ? "\(start) Do not recreate \(name) yet: the mount in the compose file does not have that data."

@@ -35,6 +35,12 @@ struct UnsavedData {
   ///
   /// A remedy that moves the data to its volume itself stays as it is.
   func saved(_ steps: [Remedy.Step], _ changes: inout [SettingChange]) -> [Remedy.Step] {
+    let calls: [ClusterCall] = steps.flatMap { $0.clusterCalls ?? [] }
+    let setsPath: Bool = changes.contains { $0.path == "environment.PERSISTENCE_DATA_PATH" }
+    let isGuarded: Bool = calls.contains { call in
+      call.arguments.contains("--from-container") || setsPath && call.verb == .up
+    }
+    guard !isGuarded else { return steps }
     let lost = locations.filter { location in
       !location.fixes.contains(where: changes.contains)
         && steps.contains { Self.recreates($0, location.service) }

@@ -78,6 +78,7 @@ extension LiveEvidence {
       return SavedResponse(.damage, text: damage.text, service: container.service, source: "memory")
     }
     return responses + damages + journals(inspections) + marks(in: containers, timeout: timeout)
+      + otherData(in: containers, timeout: timeout)
   }
 
   private func transport(to endpoints: [NodeEndpoint], _ containers: [ContainerInspection])
@@ -95,8 +96,7 @@ extension LiveEvidence {
   /// For each node with data that is set aside, what its volume says of that; it need not run.
   func marks(in containers: [ContainerInspection], timeout: Double) -> [SavedResponse] {
     func path(_ name: String, in node: ContainerInspection) -> String {
-      let data: String = node.variable("PERSISTENCE_DATA_PATH") ?? "data"
-      return (data.hasPrefix("/") ? "" : node.workingDirectory + "/") + "\(data)/\(name)"
+      "\(node.weaviateDataPath ?? "/data")/\(name)"
     }
     let nodes: [ContainerInspection] = containers.filter { !$0.isOneOff }
     let haveOldData: [Bool] = program.exist(

@@ -15,8 +15,7 @@ import YAML
 extension LiveEvidence {
   /// When the volume with a node's data was made; one with options may stand for an older folder.
   func volumeCreation(of node: ContainerInspection) -> Timestamp? {
-    guard let path = node.variable("PERSISTENCE_DATA_PATH").map(WeaviateNode.absoluteDataPath)
-    else { return nil }
+    guard let path = node.weaviateDataPath else { return nil }
     let mounts: [ContainerMount] = node.mounts.filter { path.isWithin($0.destination) }
     guard let name = mounts.max(by: { $0.destination.count < $1.destination.count })?.name else {
       return nil
@@ -24,6 +23,22 @@ extension LiveEvidence {
     let format = "{{if not .Options}}{{json .CreatedAt}}{{end}}"
     let line: Substring? = lines(["volume", "inspect", "--format", format, "--", name])?.first
     return line.flatMap { Timestamp(rfc3339: String($0.trimming { $0 == "\"" })) }
+  }
+
+  /// For each node, the folders on its mounts that have a node's files, apart from its data path.
+  func otherData(in containers: [ContainerInspection], timeout: Double) -> [SavedResponse] {
+    let nodes: [ContainerInspection] = containers.filter(\.isWeaviate)
+    let places: [(node: ContainerInspection, folder: String)] = nodes.flatMap { node in
+      DataElsewhere.candidates(in: node).map { (node, $0) }
+    }
+    guard !places.isEmpty else { return [] }
+    let exist: [Bool] = program.exist(
+      places.map { ($0.node.id, "\($0.folder)/\(DataElsewhere.sign)") }, seconds: timeout)
+    let found = zip(places, exist).filter(\.1).map(\.0)
+    return nodes.compactMap { node in
+      DataElsewhere.record(
+        of: found.filter { $0.node.id == node.id }.map(\.folder), on: node.service)
+    }
   }
 
   /// For a project without containers, the nodes whose data may belong to an open repair.

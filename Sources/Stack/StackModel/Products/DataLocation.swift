@@ -26,7 +26,8 @@ package struct DataLocation: Equatable, Sendable {
     let usual = product?.dataPath.flatMap { path in
       mounts.isEmpty || mounts.contains { path.isWithin($0) } ? path : nil
     }
-    guard let path = set ?? service?.dataPath ?? usual else { return nil }
+    let ofNode = service.flatMap(WeaviateNode.init) == nil ? nil : container?.weaviateDataPath
+    guard let path = ofNode ?? set ?? service?.dataPath ?? usual else { return nil }
     self.path = path
     hasDeclaredVolume = product?.declaresVolume == true && path == product?.dataPath
   }

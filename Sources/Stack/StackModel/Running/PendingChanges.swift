@@ -29,6 +29,8 @@ package struct PendingChanges: Sendable {
   package var changes: [Change] = []
   /// A warning if the new container would run an older image on the data of the present one.
   package private(set) var downgrade: String?
+  /// The data folder of a known server, if it is on a mount that a new container would not use.
+  package private(set) var dataLeftBehind: String?
   private let container: ContainerInspection
 
   /// Compares a container with the project that compose would make it from.
@@ -40,6 +42,23 @@ package struct PendingChanges: Sendable {
     changes = variables(written) + image(written) + process(written)
     changes += mounts(written, project) + removedMounts(written) + ports(written)
     downgrade = written.image.flatMap { downgrade(to: $0.value) }
+    dataLeftBehind = dataLeftBehind(written, project)
+  }
+
+  private func dataLeftBehind(_ written: ComposeService, _ project: ComposeProject) -> String? {
+    guard let present = DataLocation(written, container)?.path,
+      let mount = container.mount(holding: present), mount.type != "tmpfs"
+    else { return nil }
+    if let path = written.dataPath, path != present { return present }
+    guard let new = written.mount(holding: present) else {
+      return mount.isAnonymous ? nil : present
+    }
+    // The volume that an image declares covers a mount of the folder above it.
+    guard new.target.split(separator: "/") == mount.destination.split(separator: "/") else {
+      return mount.isAnonymous ? nil : present
+    }
+    let source = project.volumes.first { $0.name == new.source }?.givenName ?? new.source
+    return new.kind != .tmpfs && mount.fits(new.kind, source) ? nil : present
   }
 
   private func image(_ written: ComposeService) -> [Change] {

@@ -24,6 +24,7 @@ extension SavedResponse.APIRequest {
     case .damage: "known-damage"
     case .oldData: "old-data"
     case .unreadVolume: "unread-volume"
+    case .otherData: "other-data"
     case .indexTest: "index-test"
     case .firstObject(let collection): "first-object-\(collection)"
     case .tenants(let collection): "tenants-\(collection)"
@@ -34,7 +35,7 @@ extension SavedResponse.APIRequest {
   init?(name: String) {
     let fixed: [Self] = [
       .ready, .live, .meta, .nodes, .nodesVerbose, .statistics, .schema, .schemaLocal, .operations,
-      .shardingState(""), .repair, .damage, .oldData, .unreadVolume, .indexTest,
+      .shardingState(""), .repair, .damage, .oldData, .unreadVolume, .otherData, .indexTest,
     ]
     // `count-own-` comes before its own prefix, `count-`.
     let prefixes: KeyValuePairs<String, (String) -> Self> = [

@@ -39,6 +39,8 @@ package struct SavedResponse: Sendable {
     case oldData
     /// Says that a node has data, but no container of this folder; it is never sent.
     case unreadVolume
+    /// The folders beside its data path in which a node has the files of a node; it is never sent.
+    case otherData
   }
 
   /// The service whose API responded.
@@ -59,7 +61,9 @@ extension SavedResponse {
   }
 
   /// Whether this program has written it, and no node.
-  package var isRecord: Bool { [.repair, .damage, .oldData, .unreadVolume].contains(request) }
+  package var isRecord: Bool {
+    [.repair, .damage, .oldData, .unreadVolume, .otherData].contains(request)
+  }
 
   /// Combines the files of an API folder: `<service>/<name>.json`, `.txt` and `.status`.
   ///

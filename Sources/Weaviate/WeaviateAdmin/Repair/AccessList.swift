@@ -29,7 +29,7 @@ struct AccessList: Equatable, Sendable {
   /// `user-assignments`, without any part of a key.
   let json: JSONValue
 
-  private static let builtInRoles: Set<String> = ["admin", "read-only", "root", "viewer"]
+  static let builtInRoles: Set<String> = ["admin", "read-only", "root", "viewer"]
 
   init(_ json: JSONValue) { self.json = json }
 
@@ -171,6 +171,15 @@ extension Inventory {
 
 extension RepairNode {
   /// Whether its RAFT state can hold users or roles.
-  var storesAccess: Bool { hasRBAC || isOn("AUTHENTICATION_DB_USERS_ENABLED") }
-  var hasRBAC: Bool { isOn("AUTHORIZATION_RBAC_ENABLED") || isOn("AUTHORIZATION_ENABLE_RBAC") }
+  var storesAccess: Bool { Self.storesAccess { environment[$0] } }
+  var hasRBAC: Bool { Self.rbacSwitches.contains(where: isOn) }
+
+  private static let rbacSwitches: [String] = [
+    "AUTHORIZATION_RBAC_ENABLED", "AUTHORIZATION_ENABLE_RBAC",
+  ]
+
+  /// Whether the RAFT state of a node with these variables can hold users or roles.
+  package static func storesAccess(_ variable: (String) -> String?) -> Bool {
+    (rbacSwitches + ["AUTHENTICATION_DB_USERS_ENABLED"]).map(variable).contains(where: isTrue)
+  }
 }

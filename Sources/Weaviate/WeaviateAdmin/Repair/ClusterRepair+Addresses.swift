@@ -177,7 +177,9 @@ extension ClusterRepair {
     let others = (config["services"]?.members ?? [:]).filter { name, service in
       !nodes.services.contains(name) && RepairNode.isServer(service)
     }
-    return nodes + others.sorted { $0.key < $1.key }.map(RepairNode.init(service:config:))
+    return nodes
+      + others.sorted { $0.key < $1.key }.map(RepairNode.init(service:config:))
+      .map(withWorkingDirectory)
   }
 
   /// The servers that `docker compose up` of some nodes may recreate: these and their dependencies.

@@ -41,7 +41,7 @@ extension ClusterRepair {
   private func saveFromContainers(_ wanted: [RepairNode]) throws {
     var pending: [(node: RepairNode, id: String, keepsStorage: Bool)] = []
     for var node in wanted {
-      guard let container = try inspection(of: node), let id = container["Id"]?.string else {
+      guard let container = try container(of: node) else {
         // The container may be removed once its data is saved.
         if try journal().isMoving(node.service) { continue }
         throw refusal(
@@ -49,16 +49,17 @@ extension ClusterRepair {
           next: "If `docker compose ls --all` shows the stack under another name, add that with "
             + "-p. Otherwise name only the nodes that have a container, and remove none of them")
       }
-      let keepsStorage: Bool = DataStorage(container: container).isKept(for: node, in: config)
+      // Otherwise the move would stop at its last step, with the node down.
+      if isComposed { try requireNothingBesideData(of: container, for: node) }
+      let keepsStorage: Bool = container.storage.isKept(for: node, in: config)
       // The compose file may name the new path already.
-      let own = RepairNode(container: node.service, inspection: container)
-      node.environment["PERSISTENCE_DATA_PATH"] = own.dataPath
+      node = node.withDataPath(container.storage.path)
       // Where the compose file names another volume by now, the marker is from an earlier move.
       let isMoved: Bool = try keepsStorage || !isComposed || journal().isMoving(node.service)
       if isMoved, (try? exec(node, ["ls", "\(node.dataPath)/.loaded"])) != nil {
         host.log("\(node.service) runs with its saved data already")
       } else {
-        pending.append((node, id, keepsStorage))
+        pending.append((node, container.id, keepsStorage))
       }
     }
     guard !pending.isEmpty else { return }

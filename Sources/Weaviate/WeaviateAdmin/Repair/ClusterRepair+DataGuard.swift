@@ -1,3 +1,4 @@
+import Basics
 import Findings
 import JSON
 import Synchronization
@@ -58,7 +59,11 @@ extension ClusterRepair {
           next: "Stop the clients, and copy its data with `docker cp`. Create the container again "
             + "with a named volume and without --rm, and run {command} again")
       }
-      if try isInMemory(node, container: container) { inMemory.append(node) }
+      if try isInMemory(node, container: container) {
+        inMemory.append(node)
+      } else if let own = NodeContainer(of: node, container) {
+        try requireNothingBesideData(in: filesInMemory(of: own), .memory, of: own, for: node)
+      }
     }
     guard inMemory.isEmpty else { throw refusal(ofTmpfsOn: inMemory) }
   }
@@ -67,11 +72,14 @@ extension ClusterRepair {
     guard let storage = container.map(DataStorage.init) else {
       return try disk(of: node).isInMemory
     }
+    let isRunning: Bool = container?["State"]?["Running"]?.bool == true
     switch storage.kind {
-    case .containerLayer: return false
+    // `/dev/shm` is no mount to the engine, and a link can lead there.
+    case .containerLayer:
+      let usage: String? = isRunning ? try? exec(node, ["df", "-Pk", storage.path]) : nil
+      return usage.flatMap(DiskUse.init)?.isInMemory == true
     case .tmpfs: return true
     case .volume, .hostFolder:
-      let isRunning: Bool = container?["State"]?["Running"]?.bool == true
       return try disk(of: isRunning ? node.withDataPath(storage.path) : node).isInMemory
     }
   }
@@ -79,12 +87,12 @@ extension ClusterRepair {
   // MARK: Recreations
 
   private func requireReplaceable(_ node: RepairNode) throws {
-    guard let container = try inspection(of: node), let id = container["Id"]?.string else { return }
-    let storage = DataStorage(container: container)
-    let isRunning: Bool = container["State"]?["Running"]?.bool == true
-    if isRunning, storage.kind != .hostFolder, try isInMemory(node, container: container) {
-      let isRestarting: Bool = container["State"]?["Restarting"]?.bool == true
-      guard try !isRestarting && !liveShards(of: node.withDataPath(storage.path)).isEmpty else {
+    guard let container = try container(of: node) else { return }
+    let storage: DataStorage = container.storage
+    let layer: StoredFiles = try requireNothingBesideData(of: container, for: node)
+    if container.isRunning, try isInMemory(node, container: container.inspection) {
+      let files: StoredFiles = try filesInMemory(of: container, also: [storage.path])
+      guard container.hasProcess, try !holdings(in: files, .memory, of: container).isEmpty else {
         return
       }
       guard try !storage.isKept(for: node, in: config) && hasCurrentArchive(node, of: container)
@@ -94,62 +102,137 @@ extension ClusterRepair {
     switch storage.kind {
     // The stop has emptied it already.
     case .tmpfs: return
-    case .containerLayer:
-      let shards: Set<String> = storage.shards(inChanges: try docker(["diff", id]).lines)
-      try requireCopy(ofLayerWith: shards, of: node, container: container)
-    case .volume, .hostFolder: try requireMount(storage, of: node, containerID: id)
+    case .containerLayer: try requireCopy(of: layer, in: container, for: node)
+    case .volume, .hostFolder: try requireMount(of: container, for: node)
     }
   }
 
-  /// Fails unless the container's own file system has no data, or the new container gets a copy.
-  private func requireCopy(
-    ofLayerWith shards: Set<String>, of node: RepairNode, container: JSONValue
+  /// Fails if a new container would lack backups or data that lie outside the data path.
+  ///
+  /// Returns the files in the container's own file system.
+  @discardableResult
+  func requireNothingBesideData(of container: NodeContainer, for node: RepairNode) throws
+    -> StoredFiles
+  {
+    let layer: StoredFiles = try filesInLayer(of: container)
+    try requireNothingBesideData(in: layer, .disk, of: container, for: node)
+    try requireNothingBesideData(
+      in: filesInMemory(of: container), .memory, of: container, for: node)
+    return layer
+  }
+
+  private func requireNothingBesideData(
+    in files: StoredFiles, _ place: FilePlace, of container: NodeContainer, for node: RepairNode
   ) throws {
-    if container["State"]?["Running"]?.bool == true {
-      // A running node may have changed since any copy was made.
-      if shards.isEmpty, (try? ownSchema(of: node))?.classes.isEmpty != false { return }
-    } else if try shards.isEmpty || hasCurrentArchive(node, of: container) {
-      return
+    let dataPath: String = container.storage.path
+    // Backups inside a data path that is in this place move with the data.
+    let hasDataPath: Bool =
+      place == .disk
+      ? container.storage.kind == .containerLayer
+      : try !files.backups.isEmpty && isInMemory(node, container: container.inspection)
+    let backups = files.backups.filter { !hasDataPath || !$0.key.isWithin(dataPath) }
+    let missing: [String] = try missingInNewContainer(backups.values.sorted(), of: node)
+    let lost: [String] = backups.filter { missing.contains($0.value) }.keys.sorted()
+    if let first = lost.first {
+      let folder: String = first.folderPrefix == "/" ? first : String(first.folderPrefix.dropLast())
+      throw refusal(
+        ofLosing: Self.phrase("backup", lost), in: folder, place, container,
+        next: "Mount that folder at \(folder)")
     }
+    for folder in files.folders where folder.path != dataPath {
+      let held: [String] = try holdings(in: folder, place, of: container)
+      guard !held.isEmpty else { continue }
+      throw refusal(
+        ofLosing: held, in: folder.path, place, container,
+        next: "If the node uses that data, stop the clients before the copy, and mount that folder "
+          + "at \(folder.path). Then remove the container with `\(removal(of: node))`")
+    }
+  }
+
+  /// The refusal for files that no command moves; `next` says what to do with their copy.
+  private func refusal(
+    ofLosing held: [String], in folder: String, _ place: FilePlace, _ container: NodeContainer,
+    next: String
+  ) -> RepairError {
+    let service: String = container.node.service
+    let target = "\(service)-\(folder.lastPathPart ?? "files")"
+    let id = String(container.id.prefix(12))
+    let packing: [String] =
+      place == .disk
+      ? ["docker", "cp", "\(id):\(folder)/.", "-"]
+      : ["docker", "exec", id, "tar", "-C", folder, "-cf", "-", "."]
+    let copy: String =
+      Self.shellLine(["mkdir", target]) + " && " + Self.shellLine(packing) + " | "
+      + Self.shellLine(["tar", "-C", target, "-xf", "-"])
+    let danger: String =
+      place == .disk
+      ? "on no volume, which a new container lacks" : "on a tmpfs, which a stop empties"
+    return refusal(
+      place == .disk ? .onNoVolume : .onTmpfs,
+      "\(service) has \(held.joined(separator: " and ")) \(danger)",
+      next: "Copy \(folder) into a folder here with `\(copy)`. \(next), and run {command} again")
+  }
+
+  /// Fails unless the container's own file system has no data, or the new container gets a copy.
+  private func requireCopy(of layer: StoredFiles, in container: NodeContainer, for node: RepairNode)
+    throws
+  {
+    let held: [String] = try holdings(in: layer, .disk, of: container)
+    // A running node may have changed since any copy was made.
+    guard try !held.isEmpty && (container.isRunning || !hasCurrentArchive(node, of: container))
+    else { return }
     let outdatedCopy: String =
       try unpackTime(on: node) == nil
       ? "" : "The node has run since its data was put on the volume, so mount a new volume. "
+    let reason: String =
+      "the data of \(node.service) is not on a volume, and recreating its container would delete "
+      + held.joined(separator: " and ")
+    if outdatedCopy.isEmpty, try !shardsInNewContainer(of: node).isEmpty {
+      let copy: [String] = [
+        "docker", "cp", "\(container.id.prefix(12)):\(container.storage.path)",
+        "\(node.service)-from-container",
+      ]
+      throw refusal(
+        .onNoVolume, reason,
+        next: "Its new data path has other objects already. To go on with those, stop the clients, "
+          + "keep a copy with `\(Self.shellLine(copy))`, run `\(removal(of: node))`, and then "
+          + "{command} again. To go on with the container's data, mount a new volume first")
+    }
     throw refusal(
-      .onNoVolume,
-      "the data of \(node.service) is not on a volume, and recreating its container "
-        + "would delete it",
+      .onNoVolume, reason,
       next: "\(outdatedCopy)Save the data with `\(command("save --from-container --yes"))`; {fix} "
         + "then puts it on the volume. To only start stopped nodes, run "
         + "`\(command("up --no-recreate --yes"))`")
   }
 
-  /// Fails if the compose file leads a node away from its objects, to a place without any.
-  private func requireMount(_ storage: DataStorage, of node: RepairNode, containerID: String) throws
-  {
+  /// Fails if the compose file leads a node away from what it holds, to a place without objects.
+  private func requireMount(of container: NodeContainer, for node: RepairNode) throws {
+    let storage: DataStorage = container.storage
     guard !storage.isKept(for: node, in: config) else { return }
     // Two nodes on one volume are repaired by giving one of them a new volume.
     let staysInUse: Bool = nodes.contains { other in storage.isKept(for: other, in: config) }
     guard !staysInUse, try shardsInNewContainer(of: node).isEmpty else { return }
-    let start: [String] = [
-      "run", "--rm", "--pull", "never", "--network", "none", "--volumes-from", containerID,
-      "--entrypoint", "sh", try inspection(of: node)?["Image"]?.string ?? node.image,
-    ]
-    let listing: String = try docker(start + Self.shardListing(ifPresent: storage.path))
-    let shards: [ShardCopy] = ShardCopy.all(in: listing.lines, of: node.service)
-    guard !shards.isEmpty else { return }
-    let removal: String = Self.shellLine(["docker"] + prefix + ["rm", "--stop", node.service])
+    let held: [String] = try holdings(in: filesOnMount(of: container), .disk, of: container)
+    guard try !held.isEmpty && (container.isRunning || !hasCurrentArchive(node, of: container))
+    else { return }
     throw refusal(
       .onNoVolume,
       "the compose file gives \(node.service) another volume or data path, so a new container would "
-        + "lack \(shards.summary)",
+        + "lack \(held.joined(separator: " and "))",
       next: "Undo that edit, or move the data with `\(command("save --from-container --yes"))` and "
-        + "{fix}. If the node should start empty, run `\(removal)`, and then {command} again")
+        + "{fix}. If the node should start without them, run `\(removal(of: node))`, and then {command} again"
+    )
+  }
+
+  /// The command by which the user gives up what a container holds.
+  private func removal(of node: RepairNode) -> String {
+    Self.shellLine(["docker"] + prefix + ["rm", "--stop", node.service])
   }
 
   /// Whether `load` has filled the node's volume since the container was last started.
-  private func hasCurrentArchive(_ node: RepairNode, of container: JSONValue) throws -> Bool {
+  private func hasCurrentArchive(_ node: RepairNode, of container: NodeContainer) throws -> Bool {
     guard let unpacked = try unpackTime(on: node),
-      let started = Timestamp(rfc3339: container["State"]?["StartedAt"]?.string ?? "")
+      let started = Timestamp(rfc3339: container.startTime ?? "")
     else { return false }
     return started.nanoseconds / 1_000_000_000 <= unpacked
   }

@@ -10,7 +10,7 @@ struct DiskUse {
   var available: Int
   var mountPoint: String
 
-  var isInMemory: Bool { device == "tmpfs" }
+  var isInMemory: Bool { ["tmpfs", "shm"].contains(device) }
 
   /// Reads the output of `df -Pk`.
   init?(_ output: String) {

@@ -52,7 +52,7 @@ extension ClusterRepair {
   }
 
   /// The arguments of `sh` that list the object files in a data path.
-  static func shardListing(ifPresent path: String) -> [String] {
+  private static func shardListing(ifPresent path: String) -> [String] {
     shell("[ -d \"$1\" ] || exit 0; cd \"$1\"; shift\n\(ShardCopy.listing)", in: ".", [path])
   }
 

@@ -82,11 +82,24 @@ package struct ClusterRepair: Sendable {
       options.services.isEmpty
       ? nodes.filter { RepairNode.isServer(config["services"]?[$0.service] ?? .null) }
       : try nodes(options.services)
+    nodes = nodes.map(withWorkingDirectory)
     guard !nodes.isEmpty else {
       throw refusal(
         .noNodes, "no service of the project has an image of Weaviate",
         next: "Name the nodes with --services, or their profile with --profile")
     }
+  }
+
+  /// A node of the compose file with the working folder of its image, if its data path starts there.
+  func withWorkingDirectory(_ written: RepairNode) -> RepairNode {
+    guard written.workingDirectory == nil,
+      written.environment["PERSISTENCE_DATA_PATH"]?.hasPrefix("/") != true
+    else { return written }
+    let image: String = written.image.isEmpty ? "\(project)-\(written.service)" : written.image
+    let inspection = (try? docker(["image", "inspect", image])).flatMap { JSONValue($0.utf8) }
+    var node: RepairNode = written
+    node.workingDirectory = inspection?.elements.first?["Config"]?["WorkingDir"]?.string
+    return node
   }
 
   /// The nodes with these service names; all nodes for no names.

@@ -17,6 +17,8 @@ struct DataStorage {
   let path: String
   /// The name of the volume, or the folder on the host.
   let source: String?
+  /// Where the container has a tmpfs of its own.
+  let tmpfsPaths: [String]
   private let mountPoint: String?
 
   /// Reads one element of `docker inspect`.
@@ -26,6 +28,8 @@ struct DataStorage {
       .object(["Type": .string("tmpfs"), "Destination": .string($0)])
     }
     let mounts: [JSONValue] = (container["Mounts"]?.elements ?? []) + tmpfsMounts
+    tmpfsPaths = mounts.filter { $0["Type"]?.string == "tmpfs" }
+      .compactMap { $0["Destination"]?.string }.sorted()
     let mount: JSONValue? = Self.innermost(of: mounts, at: "Destination", holding: path)
     mountPoint = mount?["Destination"]?.string
     source = mount?["Name"]?.string ?? mount?["Source"]?.string
@@ -49,20 +53,6 @@ struct DataStorage {
       return kind == .volume && mount["type"]?.string == "volume"
     }
     return source == config["volumes"]?[written]?["name"]?.string ?? written
-  }
-
-  /// The shards with object files, as `FOLDER/SHARD`, in the lines of `docker diff`.
-  func shards(inChanges lines: [String]) -> Set<String> {
-    let folder: [Substring] = path.split(separator: "/").filter { $0 != "." }
-    var shards: Set<String> = []
-    for line in lines where !line.hasPrefix("D") {
-      let parts: [Substring] = line.dropFirst(2).split(separator: "/")
-      let inner = Array(parts.dropFirst(folder.count))
-      guard parts.starts(with: folder), inner.count > 4, inner[2] == "lsm", inner[3] == "objects"
-      else { continue }
-      shards.insert("\(inner[0])/\(inner[1])")
-    }
-    return shards
   }
 
   private static func innermost(of mounts: [JSONValue], at key: String, holding path: String)

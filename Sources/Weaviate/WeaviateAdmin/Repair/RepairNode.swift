@@ -16,9 +16,18 @@ package struct RepairNode: Equatable, Sendable {
   var ports: [PublishedPort]
   /// The named volume at the data path, as the compose file calls it.
   var volume: String?
+  /// Where relative paths start; nil where the compose file leaves that to the image.
+  var workingDirectory: String?
 
   var name: String? { environment["CLUSTER_HOSTNAME"] }
-  var dataPath: String { environment["PERSISTENCE_DATA_PATH"] ?? "./data" }
+  /// The absolute path of its data.
+  var dataPath: String {
+    WeaviateNode.dataPath(environment["PERSISTENCE_DATA_PATH"], in: workingDirectory)
+  }
+  /// The absolute path of its backups, where it keeps them in files.
+  var backupPath: String? {
+    environment["BACKUP_FILESYSTEM_PATH"].flatMap { $0.hasPrefix("/") ? $0 : nil }
+  }
   var hasJoin: Bool { environment["CLUSTER_JOIN"]?.isEmpty == false }
   var port: String? { base?.split(separator: ":").last.map(String.init) }
   /// The file in which `set-aside` saves its schema.
@@ -32,8 +41,10 @@ package struct RepairNode: Equatable, Sendable {
   }
 
   /// Whether a variable has a value that the server reads as true.
-  func isOn(_ variable: String) -> Bool {
-    ["true", "on", "enabled", "1"].contains(environment[variable]?.lowercased() ?? "")
+  func isOn(_ variable: String) -> Bool { Self.isTrue(environment[variable]) }
+
+  static func isTrue(_ value: String?) -> Bool {
+    ["true", "on", "enabled", "1"].contains(value?.lowercased() ?? "")
   }
 
   /// The keys that its settings give a user; they pair by position, and a single user owns all.
@@ -81,6 +92,7 @@ extension RepairNode {
       $0.string?.replacing("$$", with: "$")
     }
     image = config["image"]?.string ?? ""
+    workingDirectory = config["working_dir"]?.string
     innerPort = Self.port(of: [config["entrypoint"], config["command"]], environment)
     ports = PublishedPort.all(inService: config)
     let published = config["ports"]?.elements.first { $0["target"]?.integer == innerPort }
@@ -98,6 +110,7 @@ extension RepairNode {
       environment[String(name)] = String(entry.dropFirst(name.count + 1))
     }
     image = inspection["Config"]?["Image"]?.string ?? ""
+    workingDirectory = inspection["Config"]?["WorkingDir"]?.string
     innerPort = Self.port(
       of: [inspection["Config"]?["Entrypoint"], inspection["Config"]?["Cmd"]], environment)
     ports = PublishedPort.all(inContainer: inspection)

@@ -20,6 +20,7 @@ struct CauseOrder {
     "weaviate/config-value-invalid": .keepsFromRunning,
     "weaviate/cluster-auth-differs": .membership, "weaviate/replicas-diverged": .replicas,
     "weaviate/async-replication-off": .replicas, "weaviate/count-wrong": .replicas,
+    "weaviate/fill-unfinished": .replicas,
     "weaviate/index-gap": .indexes, "weaviate/rebuild-unfinished": .indexes,
     "weaviate/compression-mixed": .indexes, "weaviate/clients-held": .access,
     "weaviate/objects-lost": .afterwards,

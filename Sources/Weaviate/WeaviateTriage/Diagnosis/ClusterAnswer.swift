@@ -15,10 +15,23 @@ struct ClusterAnswer {
   /// The service that a cause is about, by the cause's id; its peers log the errors.
   private var services: [String: String] = [:]
 
-  private static let allLost =
-    "The data that the cluster held before its containers were recreated is lost. Only an old "
-    + "container, a "
-    + "backup or a new import brings it back."
+  /// What became of the data of earlier containers; nil if the cluster holds objects.
+  private var earlierData: EarlierData?
+
+  private enum EarlierData {
+    case lost, possiblyLost
+
+    var sentence: String {
+      switch self {
+      case .lost:
+        "The data that the cluster held before its containers were recreated is lost. Only an old "
+          + "container, a backup or a new import brings it back."
+      case .possiblyLost:
+        "Any data from before its containers were recreated is missing. Look for it on the volumes, "
+          + "in an old container, or in a backup."
+      }
+    }
+  }
 
   private static let raftDefinition: String =
     "RAFT is the protocol by which the nodes elect a leader and share the schema."
@@ -32,11 +45,13 @@ struct ClusterAnswer {
     losses = aboutLosses.flatMap { $0.values["loss"] ?? [] }
     possibleLosses = aboutLosses.flatMap { $0.values["possible-loss"] ?? [] }
     func hint(_ id: String) -> [String] { found.all(id).flatMap { $0.values["hint"] ?? [] } }
-    let isEmpty = !found.all("weaviate/api/holds-nothing").isEmpty
+    if found.contains("weaviate/api/holds-nothing"), losses.isEmpty {
+      earlierData = found.contains(RecentStarts.goneID) ? .lost : .possiblyLost
+    }
     hints["weaviate/node-down"] = hint("weaviate/silent-with-memory-limit")
     hints["weaviate/data-not-persistent"] =
       hint("compose/weaviate/data-path-not-on-volume")
-      + (isEmpty && losses.isEmpty ? [Self.allLost] : [])
+      + (earlierData.map { [$0.sentence] } ?? [])
     hints["weaviate/clients-held"] = found.all("weaviate/client-held")
       .flatMap { $0.values["reason"] ?? [] }.map { "It waits because \($0)." }
     hints["weaviate/index-gap"] = gaps
@@ -63,14 +78,15 @@ struct ClusterAnswer {
   /// A candidate with the node that it is about, and with a known loss in its title.
   func located(_ candidate: Candidate) -> Candidate {
     var (located, cause) = (candidate, candidate.cause)
-    let isLost = !losses.isEmpty || hints[cause.id]?.contains(Self.allLost) == true
+    let earlier: EarlierData? = cause.id == "weaviate/data-not-persistent" ? earlierData : nil
+    let isLost: Bool = !losses.isEmpty || earlier == .lost
     if cause.id == "weaviate/objects-lost" {
       let isProven: Bool = isLost || cause.supporting.contains("weaviate/api/objects-lost")
       if !isProven { cause.title = "Some objects may be lost" }
     } else if cause.id == "weaviate/index-gap", !cause.supporting.contains("weaviate/api/index-gap")
     {
       cause.title = "Vector search may miss stored objects"
-    } else if cause.group == .weaviate, isLost || !possibleLosses.isEmpty {
+    } else if cause.group == .weaviate, isLost || !possibleLosses.isEmpty || earlier != nil {
       cause.title += isLost ? ", and data is lost" : ", and data may be lost"
     }
     if let service = services[cause.id] {

@@ -42,7 +42,15 @@ struct ClusterCommands {
       case .lacking(let name): steps.shell[verb.name] = verb == .up ? "{up-all}" : "{\(name)}"
       }
     }
+    if let options = composeOptions, isComposed {
+      steps.clusterCalls[ClusterVerb.guardedUpName] = ClusterCall(.up, options + ["--yes"])
+    } else {
+      steps.shell[ClusterVerb.guardedUpName] = "{up-all}"
+    }
   }
+
+  private var services: [DeployedService] { nodes.compactMap { stack[$0.service] } }
+  private var isComposed: Bool { !services.isEmpty && services.allSatisfy(\.isComposed) }
 
   /// The command line of a verb; without options if it cannot work on this stack.
   func line(_ verb: ClusterVerb) -> String {
@@ -51,8 +59,6 @@ struct ClusterCommands {
   }
 
   private func command(_ verb: ClusterVerb, _ composeOptions: [String]?) -> Command {
-    let services = nodes.compactMap { stack[$0.service] }
-    let isComposed = !services.isEmpty && services.allSatisfy(\.isComposed)
     let containers = services.compactMap(\.container)
     let hasContainers = !nodes.isEmpty && containers.count == nodes.count
     guard isComposed || hasContainers && Self.withoutCompose.contains(verb),

@@ -29,8 +29,7 @@ package struct ClusterNode: Sendable {
       return ClusterNode(
         service: expected.service, name: expected.node,
         restPort: member?.restPort ?? published.flatMap { Int($0) },
-        dataPath: member?.dataPath
-          ?? container?.variable("PERSISTENCE_DATA_PATH").map(WeaviateNode.absoluteDataPath),
+        dataPath: member?.dataPath ?? container?.weaviateDataPath,
         hasJoin: member?.hasJoin ?? (container?.variable("CLUSTER_JOIN") != nil),
         isFounder: member?.isFounder ?? false)
     }

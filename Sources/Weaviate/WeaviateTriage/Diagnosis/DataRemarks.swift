@@ -91,9 +91,9 @@ struct DataRemarks {
     ]
   }
 
-  /// `cluster up` for the commands that recreate a node: Compose would kill it, and swap addresses.
+  /// `cluster up` for the commands that recreate a node: Compose checks no data, and swaps addresses.
   func saferCommands(for risks: [Risk]) -> [String: String] {
-    guard let up = base.values.clusterCalls[ClusterVerb.up.name] else { return [:] }
+    guard let up = base.values.clusterCalls[ClusterVerb.guardedUpName] else { return [:] }
     var nodesByCommand: [String: String] = [:]
     for risk in risks where risk.id == "compose/not-recreated" {
       guard let command = risk.command, let service = risk.recreatedService,

@@ -44,10 +44,6 @@ struct NodeContainers {
       samples: [Evidence(source: engine.inspections.source, text: title)], values: values)
   }
 
-  private func dataPath(_ container: ContainerInspection) -> String? {
-    container.variable("PERSISTENCE_DATA_PATH").map(WeaviateNode.absoluteDataPath)
-  }
-
   // MARK: One container
 
   /// The only published port is one between nodes; a peer on another host would need several.
@@ -154,7 +150,7 @@ struct NodeContainers {
     let id = "compose/weaviate/data-path-not-on-volume"
     guard let written = layout.members.first(where: { $0.service == container.service })?.dataPath,
       found.finding(id, about: .service(container.service)) == nil,
-      let path = dataPath(container),
+      let path = container.weaviateDataPath,
       !container.mounts.contains(where: { path.isWithin($0.destination) })
     else { return nil }
     var finding = finding(
@@ -194,7 +190,7 @@ struct NodeContainers {
   /// Every node has its data on a volume or in a folder of the host, so warnings about a tmpfs do not apply.
   private var dataOnDisk: Finding? {
     let isMounted = containers.allSatisfy { container in
-      guard let path = dataPath(container) else { return false }
+      guard let path = container.weaviateDataPath else { return false }
       return container.mounts.contains { $0.type != "tmpfs" && path.isWithin($0.destination) }
     }
     // Only the compose file says whether a named volume is a tmpfs.
@@ -221,7 +217,7 @@ struct NodeContainers {
 
   private func isBelowLimit(_ full: Finding) -> Bool {
     guard let container = containers.first(where: { .service($0.service) == full.subject }),
-      let path = dataPath(container),
+      let path = container.weaviateDataPath,
       let paths = engine.checks.values.first(where: { $0.container == container.name })?.paths,
       let mount = paths.keys.filter({ $0 == "/" || path.isWithin($0) }).max(by: {
         $0.count < $1.count

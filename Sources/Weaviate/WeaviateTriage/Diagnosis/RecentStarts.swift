@@ -1,4 +1,5 @@
 import Basics
+import Diagnosis
 import Docker
 import Findings
 import StackModel
@@ -8,8 +9,11 @@ import Weaviate
 struct RecentStarts {
   private let cluster: ClusterView
   private let containers: [ContainerInspection]
-  private let found: FindingSet
+  private var found: FindingSet
   private let now: Timestamp?
+
+  static let replacedID: String = "weaviate/replaced-empty"
+  static let goneID: String = "weaviate/earlier-data-gone"
 
   /// Real nodes saw each other again within this time.
   private static let maxRejoinSeconds = 90.0
@@ -62,13 +66,65 @@ struct RecentStarts {
   ///
   /// No peer is left to show the loss, and a client's next write makes the cluster look normal.
   var emptyStartWarning: String? {
+    if let elsewhere = found.all(DataElsewhere.id).first {
+      guard !found.contains("weaviate/api/holds-nothing") else { return nil }
+      return "Warning: \(elsewhere.title), but started empty on another data path. Its earlier "
+        + "data may be there."
+    }
     guard containers.count == cluster.expected.count, containers.allSatisfy(isEmptyReplacement),
       let created = containers.compactMap(\.created).max(), let now,
       now.seconds(since: created) < Self.emptyStartNoticeSeconds
     else { return nil }
     let names: String = containers.map(\.service).sorted().listed(max: 5)
     return "Warning: \(names) started empty after being recreated at \(Phrase.clock(created)) UTC. "
-      + "Any earlier data is missing; only an old volume, a backup or a new import brings it back."
+      + "Any earlier data is missing; look for it on its earlier volume or folder, or in a backup."
+  }
+
+  /// The findings with what is known of the data that nodes had before they started empty.
+  ///
+  /// Data counts as gone only if a client misses it, and no mount can have it.
+  mutating func addingEarlierData(in records: [SavedResponse]) -> FindingSet {
+    let elsewhere: [Finding] = DataElsewhere.findings(in: records, startedEmpty: startedEmpty)
+    let holders: [String?] = elsewhere.map(\.service)
+    let kept: [Finding] = found.all.filter { finding in
+      finding.id != "weaviate/shards-emptied" || !holders.contains(finding.service)
+    }
+    found = FindingSet(kept + elsewhere + replacements)
+    let misses: [Finding] = ["no-schema", "collection-unknown"].flatMap { name in
+      found.all("weaviate/request/\(name)")
+    }
+    guard let miss = misses.first, found.contains("weaviate/api/holds-nothing"),
+      found.contains(Self.replacedID) || found.contains("container/recreated"),
+      containers.allSatisfy({ DataElsewhere.candidates(in: $0).isEmpty }),
+      found.contains("compose/weaviate/data-path-not-on-volume")
+    else { return found }
+    let gone = Finding(
+      id: Self.goneID, kind: .api, severity: .info,
+      title: "A client misses collections since the containers were replaced", samples: miss.samples
+    )
+    found.merge(FindingSet([gone]))
+    return found
+  }
+
+  /// The services whose present container found no data at a start.
+  private var startedEmpty: [String] {
+    containers.filter { container in
+      container.created.map { hasStartedEmpty(container, since: $0) } ?? false
+    }.map(\.service)
+  }
+
+  /// A finding for each node whose container has replaced another, which its label tells longer than the events.
+  private var replacements: [Finding] {
+    let labelled: [String] = containers.filter { $0.labels["com.docker.compose.replace"] != nil }
+      .map(\.service)
+    return labelled.filter(startedEmpty.contains).compactMap { service in
+      guard let start = found.finding("weaviate/raft/no-state-on-disk", about: .service(service))
+      else { return nil }
+      return Finding(
+        id: Self.replacedID, kind: .container, severity: .info,
+        title: "It replaced an earlier container, and started empty", subject: .service(service),
+        samples: start.samples)
+    }
   }
 
   private func canRejoinByItself(_ node: ExpectedNode) -> Bool {

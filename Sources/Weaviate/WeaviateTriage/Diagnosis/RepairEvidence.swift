@@ -1,3 +1,4 @@
+import Basics
 import JSON
 import Diagnosis
 import Findings
@@ -11,11 +12,14 @@ package struct RepairEvidence: Sendable {
   /// The name of a journal that exists and cannot be read; a repair may be open then.
   private let unreadable: String?
 
+  static let fillID: String = "weaviate/fill-open"
+
   var causeID: String? { unreadable == nil ? journal.causeID : "weaviate/journal-unreadable" }
-  /// The clients that wait for the end of a rebuild, or for their users, roles and aliases.
+  /// The clients that a repair has stopped, and that only its end may start.
   var pausedClients: Set<String> {
-    journal.rebuilding.isEmpty && !journal.awaitsAccess ? [] : Set(journal.clients.values)
+    journal.isOpen && !waitsForEnd ? [] : Set(journal.clients.values)
   }
+  private var waitsForEnd: Bool { !journal.rebuilding.isEmpty || journal.awaitsAccess }
 
   /// The progress in a journal, or the fact that it cannot be read, as a response.
   package static func response(of bytes: [UInt8], named name: String, service: String)
@@ -142,6 +146,27 @@ package struct RepairEvidence: Sendable {
         id: "weaviate/client-held", kind: .api, severity: .error,
         title: "A cluster repair has left this client stopped", subject: .service(client),
         samples: [Evidence(source: saved.source, text: reason)], values: ["reason": [reason]])
+    }
+  }
+
+  /// The finding that a repair of replicas was begun, and has not put back what it changed.
+  ///
+  /// Clients that were started by hand leave it open only while the replicas differ.
+  func unfinishedFill(running: Set<String>, replicasDiffer: Bool) -> [Finding] {
+    guard !journal.isOpen, !waitsForEnd else { return [] }
+    let stopped: [String] = pausedClients.subtracting(running).sorted()
+    let isChanged: Bool = journal.deletionStrategyNote != nil
+    guard !stopped.isEmpty || isChanged || replicasDiffer && !pausedClients.isEmpty else {
+      return []
+    }
+    let title: String =
+      stopped.isEmpty
+      ? "The repair was interrupted, or has left deletes undecided"
+      : "The repair has stopped its clients, and not started them again"
+    return (stopped.isEmpty ? [saved.service] : stopped).map { service in
+      Finding(
+        id: Self.fillID, kind: .api, severity: .error, title: title, subject: .service(service),
+        samples: [Evidence(source: saved.source, text: title)])
     }
   }
 

@@ -5,13 +5,14 @@ import Docker
 import Findings
 import StackModel
 import Weaviate
+import WeaviateAdmin
 
 /// Keeps the steps that would delete data outside volumes out of a report.
 struct UnmountedData {
-  /// The nodes whose container may hold objects in its own file system or on a tmpfs.
+  /// The nodes whose container may hold data in its own file system or on a tmpfs.
   private var services: [String] = []
 
-  /// The nodes with collections for which the compose file now has another data mount.
+  /// The nodes with data for which the compose file now has another data path or mount.
   private var remounted: [String] = []
 
   /// The nodes that were started with `--rm`.
@@ -19,6 +20,11 @@ struct UnmountedData {
 
   /// Whether any container keeps its data there, even if it has none yet.
   private var hasUnmountedPath: Bool = false
+
+  /// By service, the change that mounts a new volume at its data path.
+  private var newVolumes: [String: SettingChange] = [:]
+
+  private static let findingID: String = "compose/weaviate/data-path-not-on-volume"
 
   private static let recreatingVerbs: Set<ClusterVerb> = [
     .restart, .setAside, .start, .copyRaft, .rebuildIndex,
@@ -33,44 +39,53 @@ struct UnmountedData {
     let onTmpfsVolume: [String] = project.map(Self.nodesOnTmpfsVolumes) ?? []
     let unmounted: [ContainerInspection] = containers.filter { container in
       if onTmpfsVolume.contains(container.service) { return container.state.isRunning }
-      let subject: Subject = .service(container.service)
-      guard found.finding("compose/weaviate/data-path-not-on-volume", about: subject) != nil else {
+      guard found.finding(Self.findingID, about: .service(container.service)) != nil else {
         return false
       }
-      let path: String = Self.dataPath(of: container)
-      return !container.mounts.contains { $0.type != "tmpfs" && path.isWithin($0.destination) }
+      let mount: ContainerMount? = container.weaviateDataPath.flatMap(container.mount(holding:))
+      return mount == nil || mount?.type == "tmpfs"
     }
-    let withData: [ContainerInspection] = unmounted.filter { container in
+    func mayHoldData(_ container: ContainerInspection) -> Bool {
       if let schema = cluster.view(ofService: container.service)?.localSchema {
-        return !schema.isEmpty
+        return !schema.isEmpty || RepairNode.storesAccess(container.variable)
       }
       return found.finding("weaviate/startup/serving", about: .service(container.service)) != nil
     }
     removedAtStop = containers.filter { $0.isWeaviate && $0.isRemovedAtStop }.map(\.service)
     hasUnmountedPath = !unmounted.isEmpty
-    remounted = containers.filter { container in
-      guard let project, cluster.view(ofService: container.service)?.localSchema?.isEmpty == false
-      else { return false }
-      return Self.losesDataMount(container, among: containers, in: project)
+    services = unmounted.filter(mayHoldData).map(\.service).distinct().sorted()
+    guard let project else { return }
+    let nodes: [ContainerInspection] = containers.filter { container in
+      !container.isOneOff && project[service: container.service].flatMap(WeaviateNode.init) != nil
+    }
+    remounted = nodes.filter { node in
+      mayHoldData(node) && Self.leavesData(node, among: containers, in: project)
     }.map(\.service)
-    services = withData.map(\.service).distinct().sorted()
+    for node in nodes { newVolumes[node.service] = Self.newVolume(for: node.service, in: project) }
   }
 
-  private static func dataPath(of container: ContainerInspection) -> String {
-    WeaviateNode.absoluteDataPath(container.variable("PERSISTENCE_DATA_PATH") ?? "./data")
-  }
-
-  private static func losesDataMount(
+  private static func leavesData(
     _ container: ContainerInspection, among all: [ContainerInspection], in project: ComposeProject
   ) -> Bool {
-    let path: String = dataPath(of: container)
-    guard let mount = container.mounts.first(where: { path.isWithin($0.destination) }) else {
-      return false
-    }
+    guard let path = PendingChanges(of: container, in: project).dataLeftBehind,
+      let mount = container.mount(holding: path)
+    else { return false }
     // Two nodes on one volume are repaired by giving one of them a new volume.
-    let users: Int = all.count { other in other.mounts.map(\.identity).contains(mount.identity) }
-    let changed: [String] = PendingChanges(of: container, in: project).changes.map(\.path)
-    return users == 1 && changed.contains("volumes.\(mount.destination)")
+    return !all.contains { other in
+      other.id != container.id && other.isWeaviate && other.weaviateDataPath == path
+        && other.mount(holding: path)?.identity == mount.identity
+    }
+  }
+
+  /// The change for a service that mounts nothing at its data path, or a volume without a name.
+  private static func newVolume(for name: String, in project: ComposeProject) -> SettingChange? {
+    guard let service = project[service: name], let path = service.dataPath else { return nil }
+    if let mount = service.dataMount, mount.kind != .anonymous || mount.target != path {
+      return nil
+    }
+    var volume = "\(name)-data"
+    while project.volumes.contains(where: { $0.name == volume }) { volume += "-new" }
+    return SettingChange(service: name, path: "volumes.\(path)", value: "\(volume):\(path)")
   }
 
   private static func nodesOnTmpfsVolumes(in project: ComposeProject) -> [String] {
@@ -82,13 +97,26 @@ struct UnmountedData {
     return nodes.map(\.service.name)
   }
 
-  /// Drops the advice to deploy a longer `stop_grace_period`; the move onto a volume sets that too.
+  /// Gives each node a volume to move to, and drops the advice to deploy a longer `stop_grace_period`.
   func applied(to found: FindingSet) -> FindingSet {
-    guard hasUnmountedPath || !remounted.isEmpty else { return found }
-    return FindingSet(found.all.filter { $0.id != "compose/weaviate/stop-grace-short" })
+    let isDeployable: Bool = !hasUnmountedPath && remounted.isEmpty
+    let kept: [Finding] = found.all.filter { finding in
+      isDeployable || finding.id != "compose/weaviate/stop-grace-short"
+    }
+    return FindingSet(kept.map(withNewVolume))
   }
 
-  /// The remedy, or if its `cluster` commands would refuse to run, the move that has to come first.
+  private func withNewVolume(_ finding: Finding) -> Finding {
+    guard finding.id == Self.findingID, finding.fixes.isEmpty,
+      let change = newVolumes[finding.service ?? ""]
+    else { return finding }
+    var completed: Finding = finding
+    completed.fixes = [change]
+    completed.values["mounts"] = finding.values["path"]
+    return completed
+  }
+
+  /// The remedy, or if it would lose data or leave it behind, the step that has to come first.
   func movingFirst(_ remedy: Remedy, _ base: EvidenceBase) -> Remedy {
     let calls: [ClusterCall] = remedy.steps.flatMap { $0.clusterCalls ?? [] }
     guard !calls.contains(where: { $0.arguments.contains("--from-container") }) else {
@@ -105,10 +133,19 @@ struct UnmountedData {
     guard removed.isEmpty else { return replacingContainersFirst(of: removed, remedy) }
     // The move onto a volume changes a mount on purpose.
     let loadsData: Bool = calls.contains { $0.verb == .load }
-    if !loadsData, !recreated.isDisjoint(with: remounted) { return checkingMountFirst(remedy) }
-    guard !recreated.isDisjoint(with: services) || !stopped.isDisjoint(with: inMemory),
+    let renewed: [String] = remedy.operations.filter { $0.recreates || $0.action == .update }
+      .map(\.service.service)
+    let setsPath: Bool = remedy.changes.contains { $0.path == "environment.PERSISTENCE_DATA_PATH" }
+    if !loadsData, !setsPath, remedy.dataMove == nil,
+      !recreated.union(renewed).isDisjoint(with: remounted)
+    {
+      return checkingMountFirst(remedy)
+    }
+    // The way back to stored data is no move; its command refuses if the container holds any.
+    let isWayBack: Bool = setsPath && base.findings.contains(DataElsewhere.id)
+    guard !isWayBack, !recreated.isDisjoint(with: services) || !stopped.isDisjoint(with: inMemory),
       let save = base.values.clusterCalls[ClusterVerb.save.name]
-    else { return remedy }
+    else { return calls.isEmpty ? namingBackups(of: renewed, in: remedy, base) : remedy }
     var move: Remedy = Self.withoutEdits(remedy)
     move.title = "Move the data onto volumes first, and then run logtriage again"
     move.warn(
@@ -124,6 +161,23 @@ struct UnmountedData {
           + "`logtriage fix --apply` puts the saved data there"),
     ]
     return move
+  }
+
+  /// A plain recreation that copies the data path, with a warning about backups beside that path.
+  private func namingBackups(of renewed: [String], in remedy: Remedy, _ base: EvidenceBase)
+    -> Remedy
+  {
+    var warned: Remedy = remedy
+    for name in renewed.distinct() where services.contains(name) {
+      guard let node = base.stack[name]?.inspection, let dataPath = node.weaviateDataPath,
+        let path = node.variable("BACKUP_FILESYSTEM_PATH"), !path.isWithin(dataPath),
+        node.mount(holding: path) == nil
+      else { continue }
+      warned.warn(
+        "A new container of \(name) lacks any backups in \(path); first copy them out with docker cp."
+      )
+    }
+    return warned
   }
 
   private func replacingContainersFirst(of removed: [String], _ remedy: Remedy) -> Remedy {
@@ -142,8 +196,10 @@ struct UnmountedData {
   private func checkingMountFirst(_ remedy: Remedy) -> Remedy {
     let names: String = remounted.listed(max: 5)
     var check: Remedy = Self.withoutEdits(remedy)
-    check.title = "Restore the data mount of \(names) in the compose file, and run logtriage again"
-    check.warn("The data mount of \(names) was changed, so a new container may start empty.")
+    check.title =
+      "Restore the data mount and path of \(names) in the compose file, and run logtriage again"
+    check.warn(
+      "The data path or mount of \(names) was changed, so a new container may start empty.")
     check.steps = [
       Remedy.Step(
         "\(check.title). If the new mount already holds the right data, deploy that change first")

@@ -124,7 +124,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     unmountedData = UnmountedData(
       findings, reading.cluster, containers: inspections, project: evidence.project)
     findings = unmountedData.applied(to: findings)
-    let recent = RecentStarts(reading.cluster, containers: inspections, found: findings, now: now)
+    var recent = RecentStarts(reading.cluster, containers: inspections, found: findings, now: now)
+    findings = recent.addingEarlierData(in: records)
     let lag = ReplicaLag(reading: reading, containers: inspections, starts: recent)
     findings = lag.applied(to: findings)
     findings.merge(FindingSet(recent.rejoinFindings))
@@ -133,6 +134,9 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     findings = repair?.applied(to: findings) ?? findings
     let running = Set(inspections.filter(\.state.isRunning).map(\.service))
     findings.merge(FindingSet(repair?.heldClients(running: running) ?? []))
+    let differ: Bool = reading.placement.collections.contains(where: \.objectsDiffer)
+    findings.merge(
+      FindingSet(repair?.unfinishedFill(running: running, replicasDiffer: differ) ?? []))
     pausedClients = (repair?.pausedClients ?? []).union(clientsOfSplit(evidence)).subtracting(
       running)
     let lasting = LastingDamage(
@@ -143,7 +147,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     caveats = ["index-unproven", "compression-shared"].compactMap { name in
       findings.all("weaviate/api/\(name)").first.map { $0.title + "." }
     }
-    caveats += ReplicaLag.caveats(findings)
+    if !findings.contains(RepairEvidence.fillID) { caveats += ReplicaLag.caveats(findings) }
     // A repair empties nodes on purpose, and leaves their data in the same volumes.
     let isEmptiedByRepair: Bool =
       repair?.causeID != nil || findings.contains(OldDataFindings.keptID)
@@ -231,7 +235,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     // Neither a journal nor a test needs a second kind of evidence.
     let proofs: Set<String> = [
       "weaviate/api/index-gap", "weaviate/rebuild-open", "weaviate/client-held",
-      "weaviate/repair-open-elsewhere",
+      "weaviate/repair-open-elsewhere", RepairEvidence.fillID,
     ]
     if refined.cause.id == repair?.causeID || !proofs.isDisjoint(with: refined.cause.supporting) {
       refined.cause.confidence = .confirmed

@@ -1,6 +1,7 @@
 import Basics
 import BuiltInPatterns
 package import ComposeFile
+package import Docker
 
 /// A service that runs a Weaviate server, with its settings as that server reads them.
 ///
@@ -110,13 +111,25 @@ package final class WeaviateNode {
 
   /// Where the server keeps its data.
   package var dataPath: String {
-    Self.absoluteDataPath(setting("PERSISTENCE_DATA_PATH")?.text ?? "./data")
+    Self.dataPath(setting("PERSISTENCE_DATA_PATH")?.text, in: service.workingDirectory?.value)
   }
 
-  /// A value of PERSISTENCE_DATA_PATH as an absolute path; a relative one starts at the image's root.
-  package static func absoluteDataPath(_ written: String) -> String {
-    var path = written.hasPrefix("/") ? written : "/" + written.drop { "./".contains($0) }
-    while path.count > 1, path.hasSuffix("/") { path.removeLast() }
-    return path
+  /// A value of PERSISTENCE_DATA_PATH as an absolute path; a relative one starts at the working folder.
+  package static func dataPath(_ written: String?, in workingDirectory: String?) -> String {
+    let path: String = written.flatMap { $0.isEmpty ? nil : $0 } ?? "data"
+    let whole: String = path.hasPrefix("/") ? path : "\(workingDirectory ?? "")/\(path)"
+    var parts: [Substring] = []
+    for part in whole.split(separator: "/") where part != "." {
+      if part == ".." { _ = parts.popLast() } else { parts.append(part) }
+    }
+    return "/" + parts.joined(separator: "/")
+  }
+}
+
+extension ContainerInspection {
+  /// Where a Weaviate server in this container keeps its data; nil if its variables are not known.
+  package var weaviateDataPath: String? {
+    guard !assignments.isEmpty else { return nil }
+    return WeaviateNode.dataPath(variable("PERSISTENCE_DATA_PATH"), in: workingDirectory)
   }
 }

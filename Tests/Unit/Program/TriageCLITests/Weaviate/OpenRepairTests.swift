@@ -44,6 +44,15 @@ struct OpenRepairTests {
     #expect(text.contains("an alias moved") == waits, "\(text)")
   }
 
+  @Test(arguments: [
+    (#""clients":{"1":"shop"}"#, true), (#""clients":{}"#, false),
+    (#""deletionStrategies":{"Article":"TimeBasedResolution"}"#, true),
+  ])
+  func `An interrupted repair of replicas is the answer`(member: String, isOpen: Bool) throws {
+    let text = try report(["repair": #"{"format":1,"stage":"none","shards":[],\#(member)}"#])
+    #expect(text.contains("[weaviate/fill-unfinished]") == isOpen, "\(text)")
+  }
+
   @Test(arguments: [("moved", true), ("recovered", true), ("finished", false), ("x", false)])
   func `An open repair is the answer, with the steps that go on`(stage: String, isOpen: Bool) throws
   {

@@ -1,0 +1,21 @@
+title: A repair of replicas is not finished
+explanation: >-
+  It stops the clients and protects the collections while it looks for missed deletes, and undoes both
+  at its end.
+class: data-damaged
+applies-to: weaviate
+evidence:
+  - {finding: weaviate/fill-open, decisive: true, counts: 2}
+requires: [weaviate/fill-open]
+leads-to: [docker/service-stopped, weaviate/replicas-diverged, weaviate/replicas-catching-up]
+explains: [a-stopped-service, weaviate/replicas-lag, weaviate/replication/*]
+remedy:
+  title: Continue the repair, unless it is still running
+  danger: Do not start the clients by hand. Their reads can bring deleted objects back.
+  steps:
+    - do: Resolve the missed deletes, and repair the replicas
+      command: '{cluster:fill} --read --yes'
+      otherwise: []
+    - do: Verify the replicas, and start the clients again
+      command: '{cluster:verify}'
+source: the journal of `logtriage cluster fill`
