@@ -24,7 +24,7 @@ struct BuildReach {
     let sentences = built.distinct(by: \.service).flatMap { container in
       [otherInputs(of: container, beside: remedy), sharers(of: container, beside: remedy)]
     }
-    return sentences.compactMap(\.self).map { sentence in RemedyEffect.Concern(sentence) }
+    return sentences.compactMap(\.self).map { sentence in RemedyEffect.Concern(note: sentence) }
   }
 
   private func otherInputs(of container: ContainerInspection, beside remedy: Remedy) -> String? {
