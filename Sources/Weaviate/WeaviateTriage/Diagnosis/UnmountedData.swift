@@ -68,7 +68,7 @@ struct UnmountedData {
     _ container: ContainerInspection, among all: [ContainerInspection], in project: ComposeProject
   ) -> Bool {
     guard let path = PendingChanges(of: container, in: project).dataLeftBehind,
-      let mount = container.mount(holding: path)
+      path == container.weaviateDataPath, let mount = container.mount(holding: path)
     else { return false }
     // Two nodes on one volume are repaired by giving one of them a new volume.
     return !all.contains { other in
