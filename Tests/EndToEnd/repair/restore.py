@@ -15,7 +15,15 @@ import shlex
 import sys
 from collections.abc import Iterator
 
-from harness import BASE, Project, Skip, make_debian_image, require_images, run_cases, until
+from harness import (
+    BASE,
+    Project,
+    Skip,
+    make_debian_image,
+    require_images,
+    run_cases,
+    until,
+)
 
 MARIADB = os.environ.get("MYSQL_IMAGE", "logtriage-lab/mariadb:10")
 APP = f"""services:
