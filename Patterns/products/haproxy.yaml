@@ -159,6 +159,9 @@ rules:
         object: '{backend}'
         meaning: All servers of a backend are down.
         fix: Look at the log of the services behind it; when they got new addresses, add a resolvers section.
+        examples:
+          match:
+            - 'backend app has no server available!'
       - 'proxy {backend:word} has no server available!'
     source: 'haproxy/haproxy src/check.c and cfgparse.c, and recordings of 2.6'
     examples:
