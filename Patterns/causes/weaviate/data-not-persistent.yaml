@@ -9,6 +9,7 @@ evidence:
   - {finding: compose/weaviate/data-path-not-on-volume, expected: true}
   - {finding: container/recreated, counts: 0}
   - {finding: weaviate/replaced-empty, counts: 0}
+  - {finding: weaviate/possibly-replaced, counts: 0}
   - {finding: weaviate/api/holds-nothing, expected: true}
   - {finding: weaviate/api/replica-empty, counts: 2}
   - {finding: weaviate/startup/schema-empty, counts: 0, expected: true}
@@ -17,7 +18,7 @@ evidence:
 leads-to: [weaviate/collection-missing, weaviate/objects-lost]
 requires:
   - [compose/weaviate/data-path-not-on-volume]
-  - [container/recreated, weaviate/replaced-empty, weaviate/request/no-schema, weaviate/api/replica-empty]
+  - [container/recreated, weaviate/replaced-empty, weaviate/possibly-replaced, weaviate/request/no-schema, weaviate/api/replica-empty]
   - [weaviate/api/holds-nothing, weaviate/api/replica-empty, weaviate/startup/schema-empty, weaviate/request/no-schema]
 refuted-by:
   - finding: weaviate/data-elsewhere

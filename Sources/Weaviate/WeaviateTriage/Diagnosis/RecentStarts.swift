@@ -89,7 +89,7 @@ struct RecentStarts {
     let kept: [Finding] = found.all.filter { finding in
       finding.id != "weaviate/shards-emptied" || !holders.contains(finding.service)
     }
-    found = FindingSet(kept + elsewhere + replacements)
+    found = FindingSet(kept + elsewhere + replacements + possibleReplacements)
     let misses: [Finding] = ["no-schema", "collection-unknown"].flatMap { name in
       found.all("weaviate/request/\(name)")
     }
@@ -124,6 +124,19 @@ struct RecentStarts {
         id: Self.replacedID, kind: .container, severity: .info,
         title: "It replaced an earlier container, and started empty", subject: .service(service),
         samples: start.samples)
+    }
+  }
+
+  /// Without the engine's data, nothing tells a first start from one that has lost its data.
+  private var possibleReplacements: [Finding] {
+    guard containers.isEmpty, found.contains("compose/weaviate/data-path-not-on-volume") else {
+      return []
+    }
+    return found.all("weaviate/startup/schema-empty").map { start in
+      Finding(
+        id: "weaviate/possibly-replaced", kind: .container, severity: .info,
+        title: "It started empty, and may have replaced an earlier container",
+        subject: start.subject, samples: start.samples)
     }
   }
 
