@@ -150,7 +150,8 @@
     if $dump --help | grep -q set-gtid-purged; then dump="$dump --set-gtid-purged=OFF"; fi
     names=$($sql -e "select schema_name from information_schema.schemata where schema_name $own") || exit
     views=$($sql -e "select concat('--ignore-table=', table_schema, '.', table_name) from information_schema.tables
-      where table_schema $own and table_type = 'VIEW' and table_comment like '%invalid%'") || exit
+      where table_schema $own and table_type = 'VIEW' and (table_comment like '%invalid%'
+        or (table_schema, table_name) not in (select table_schema, table_name from information_schema.columns))") || exit
     dump() (
       set -f -- "$@"
       IFS='

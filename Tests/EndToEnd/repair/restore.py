@@ -184,9 +184,12 @@ def mariadb() -> None:
         backup.sql("use shop; delete from orders; insert into orders values (1, 'new'); drop table prices;")
         state = "show databases; use shop; select * from orders; select * from buyers; select trigger_name from information_schema.triggers;"
         present = backup.sql(state)
-        for old, new in [("INSERT INTO `orders`", "INSERT INTO `missing`"), ("-- triggers and events", "-- triggers and events\nwrong;")]:
+        for old, new, ending in [
+            ("INSERT INTO `orders`", "INSERT INTO `missing`", "cannot load this dump"),
+            ("-- triggers and events", "-- triggers and events\nwrong;", "as they were before"),
+        ]:
             with backup.spoiled(old, new):
-                backup.restore(status=1)
+                assert ending in backup.restore(status=1)
             assert backup.sql(state) == present
 
         backup.sql("drop user clerk@localhost;")
@@ -198,7 +201,7 @@ def mariadb() -> None:
             "1", "nightly"]
         backup.project.run("docker compose exec -T -e MYSQL_PWD=walnut db mysql -uclerk shop -e \"insert into orders values (1, 'a')\"")
         assert backup.sql("select orders from shop.buyers;") == "3"
-        assert b"'new'" in pathlib.Path(re.findall(r"still in (.*)\.", said)[0]).read_bytes()
+        assert b"new".hex().upper() in pathlib.Path(re.findall(r"still in (.*)\.", said)[0]).read_text()
 
 
 def mariadb_ordinary_user() -> None:
