@@ -19,7 +19,7 @@ package struct RuleFile: Sendable {
 
   private static let keys = [
     "product", "images", "image-names", "data", "query", "source", "class", "title", "rules",
-    "formats", "reported-by",
+    "formats", "reported-by", "repository",
   ]
 
   package init(_ file: PatternFile) {
