@@ -39,3 +39,13 @@ rules:
       match:
         - |
           authentik-1  | Redis Connection failed, retrying... (Error 111 connecting to redis:6379. Connection refused.)
+  - match: 'Major version skips are not allowed'
+    class: data-version
+    meaning: authentik migrates only from the release before it, and has refused this database.
+    fix: >-
+      Go back to the version that ran before, and back up the database. Then start the newest patch of each release in
+      turn, and let its migrations finish.
+    source: goauthentik/authentik website/docs/install-config/upgrade.mdx @0301574b; lifecycle/migrate.py
+    examples:
+      match:
+        - 'RuntimeError: Major version skips are not allowed. Please upgrade one major version at a time.'

@@ -152,6 +152,48 @@ rules:
     examples:
       match:
         - 'ERROR: bootstrap check failure [1] of [1]: Transport SSL must be enabled if security is enabled.'
+  - match:
+      - 'may not join a cluster comprising only nodes of version'
+      - 'may not join a cluster with minimum system index mappings versions'
+    class: cluster-membership
+    meaning: The other nodes have finished an upgrade, so the cluster no longer admits this older node.
+    fix: Give the older node the image of the other nodes, and keep its data folder.
+    source: elastic/docs-content troubleshoot/elasticsearch/troubleshooting-upgrades.md @495c0ae5
+    examples:
+      match:
+        - 'java.lang.IllegalStateException: node version [8.19.0] may not join a cluster comprising only nodes of version [9.1.0] or greater'
+  - match: 'remote node version [{remote}] is incompatible with local node version [{local}]'
+    class: protocol-mismatch
+    meaning: The versions of two nodes are too far apart for them to talk to each other.
+    fix: Upgrade the older node, one major version at a time, and keep its data folder.
+    source: elastic/docs-content troubleshoot/elasticsearch/troubleshooting-upgrades.md @495c0ae5
+    examples:
+      match:
+        - 'java.lang.IllegalStateException: handshake with [es02] failed: remote node version [8.10.0] is incompatible with local node version [9.1.0]'
+  - match:
+      - 'Cannot start this node because it holds metadata for indices with version'
+      - 'cannot upgrade node because incompatible indices created with version'
+    class: data-version
+    meaning: Some indices were created two major versions ago, and this version cannot open them.
+    fix: >-
+      Start the node with the version that ran before, take a snapshot, and reindex what the Upgrade Assistant lists.
+      Then upgrade again.
+    source: elastic/docs-content troubleshoot/elasticsearch/troubleshooting-upgrades.md @495c0ae5
+    examples:
+      match:
+        - 'java.lang.IllegalStateException: cannot upgrade node because incompatible indices created with version [6.8.0] exist, while the minimum compatible index version is [7.0.0].'
+        - 'java.lang.IllegalStateException: Cannot start this node because it holds metadata for indices with version [6.8.0] with which this node of version [8.19.0] is incompatible.'
+  - match: 'unknown secure setting [{setting}]'
+    class: setting-invalid
+    object: '{setting}'
+    meaning: The keystore holds a setting that this version or its plugins do not know.
+    fix: >-
+      Install the plugin that {setting} belongs to. If it is obsolete or misspelt, copy elasticsearch.keystore, and
+      remove that entry with elasticsearch-keystore.
+    source: elastic/docs-content troubleshoot/monitoring/node-bootlooping.md @00134889
+    examples:
+      match:
+        - 'java.lang.IllegalArgumentException: unknown secure setting [s3.client.default.acess_key]'
 
   - id: elasticsearch/bootstrap-checks
     title: 'Elasticsearch refuses to start: a bootstrap check fails'

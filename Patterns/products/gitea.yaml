@@ -86,3 +86,11 @@ rules:
     meaning: The program was started as root.
     fix: 'Do not set user: root or USER_UID 0; the image changes the user by itself.'
     source: seen in public reports
+  - match: 'do migrate: {}1118: Row size too large'
+    class: data-version
+    meaning: Gitea's tables in MySQL have an old row format, which is too small for a migration.
+    fix: Back up the database, and run `gitea doctor convert`, which gives the tables the row format DYNAMIC.
+    source: go-gitea/gitea docs/content/help/faq.en-us.md @1098bfc2
+    examples:
+      match:
+        - '2026/01/05 10:00:00 [E] ORM engine initialization failed: migrate: do migrate: Error: 1118: Row size too large'

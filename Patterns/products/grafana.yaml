@@ -109,3 +109,43 @@ rules:
       - 'Failed to look up user based on cookie{}user token not found'
       - 'user token not found{}Failed to look up user based on cookie'
     meaning: An old login session has expired.
+  - match:
+      - 'Option ''[alerting].enabled'' cannot be true'
+      - 'invalid setting [alerting].enabled'
+    class: setting-invalid
+    object: GF_ALERTING_ENABLED
+    meaning: This version no longer has legacy alerting, and does not start while it is turned on.
+    fix: >-
+      If you still have legacy alerts, back up the database and migrate them with Grafana 10.4 first. Then remove
+      [alerting].enabled or GF_ALERTING_ENABLED, and use [unified_alerting].enabled.
+    versions: ">=11"
+    source: grafana/grafana, the check of [alerting].enabled in its source code
+    examples:
+      match:
+        - 'Error: ✗ invalid setting [alerting].enabled'
+        - 'logger=settings level=error msg="Option ''[alerting].enabled'' cannot be true. Legacy Alerting is removed."'
+  - match: 'Using the default [rendering]renderer_token is not allowed for production settings'
+    class: setting-missing
+    object: GF_RENDERING_RENDERER_TOKEN
+    unless: 'and Grafana will refuse to start'
+    meaning: Grafana 13 does not start with an image renderer unless the two share a token of your own.
+    fix: Set GF_RENDERING_RENDERER_TOKEN to a long random value, and give the image renderer the same token.
+    versions: ">=13"
+    source: grafana/grafana docs/sources/upgrade-guide/upgrade-v13.0/index.md @02d0e5b1; the wording is from its source code
+    examples:
+      match:
+        - 'Error: ✗ failed to start rendering service: Using the default [rendering]renderer_token is not allowed for production settings, set it to another value.'
+      no-match:
+        - 'logger=rendering level=warn msg="Using the default [rendering]renderer_token is not allowed for production settings, and Grafana will refuse to start."'
+  - match: 'Invalid datasource uid'
+    class: setting-invalid
+    object: uid
+    meaning: Since version 12, Grafana refuses a data source whose uid is too long or has special characters.
+    fix: >-
+      Add the data source with a uid of at most 40 letters, digits and dashes, and point its dashboards and alert rules
+      to that uid.
+    versions: ">=12"
+    source: grafana/grafana docs/sources/upgrade-guide/upgrade-v12.0/index.md @0d6f9f9a
+    examples:
+      match:
+        - 'logger=datasources level=error msg="Invalid datasource uid"'

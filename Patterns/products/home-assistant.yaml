@@ -35,3 +35,12 @@ rules:
   - match: 'Login attempt or request with invalid authentication'
     role: noise
     meaning: Somebody entered a wrong password, or an old app sent an outdated token.
+  - match: 'Received X-Forwarded-For header from an untrusted proxy {address}'
+    class: refused-by-policy
+    object: trusted_proxies
+    meaning: The address of the reverse proxy is not among the trusted proxies, so its requests get 400.
+    fix: If {address} is your own proxy, add it to trusted_proxies of the http integration, and restart Home Assistant.
+    source: home-assistant/core, the source code of its http integration
+    examples:
+      match:
+        - '2026-01-05 10:00:00.000 ERROR (MainThread) [homeassistant.components.http.forwarded] Received X-Forwarded-For header from an untrusted proxy 172.18.0.5'

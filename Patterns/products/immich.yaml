@@ -73,3 +73,26 @@ rules:
   - match: 'The {} extension is no longer needed, but could not be dropped.'
     role: noise
     meaning: The old vector extension stays; nothing breaks.
+  - match:
+      - 'Migrations failed: Error: Invalid upgrade path'
+      - 'Invalid upgrade path. For more information, see https://{}immich.app/errors'
+    class: data-version
+    object: IMMICH_VERSION
+    meaning: Since 1.137, Immich needs a database that a version from 1.132 to 1.136 has migrated.
+    fix: Back up the database, set IMMICH_VERSION=v1.132.3, and let Immich start once. Then upgrade again.
+    versions: ">=1.137"
+    source: immich-app/immich docs/src/pages/errors.md @1329a6c9
+    examples:
+      match:
+        - 'Migrations failed: Error: Invalid upgrade path'
+        - 'Error: Invalid upgrade path. For more information, see https://docs.immich.app/errors/#typeorm-upgrade'
+  - match: 'No vector extension found. Available extensions:'
+    class: module-missing
+    meaning: The database image has none of the vector extensions that this Immich can use; VectorChord has replaced pgvecto.rs.
+    fix: >-
+      Back up the database. Then use the image ghcr.io/immich-app/postgres in the variant with your major version of
+      PostgreSQL and your version of pgvecto.rs, if you had it.
+    source: immich-app/immich docs/docs/install/upgrading.md @10fdf671; the wording is from its source code
+    examples:
+      match:
+        - 'Error: No vector extension found. Available extensions: vchord, vector'

@@ -77,3 +77,12 @@ rules:
   - match: 'FFmpeg: Skipping FFmpeg Validation due to FFmpeg:novalidation set to true'
     role: noise
     meaning: You switched the check off.
+  - match: 'Error in Directory watcher for: {} on the number of inotify watches has been reached'
+    class: kernel-setting
+    object: fs.inotify.max_user_watches
+    meaning: The host's limit of file watches is too low for the library, so new files are not noticed.
+    fix: Run `sudo sysctl -w fs.inotify.max_user_watches=524288` on the host, and save the setting in /etc/sysctl.d.
+    source: jellyfin/jellyfin.org docs/general/administration/troubleshooting.md @04dc6a60
+    examples:
+      match:
+        - '[2026-01-05 10:00:00.000 +00:00] [ERR] Error in Directory watcher for: "/media/movies" System.IO.IOException: The configured user limit (8192) on the number of inotify watches has been reached.'

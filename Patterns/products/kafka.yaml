@@ -161,6 +161,18 @@ rules:
     examples:
       match:
         - 'java.lang.IllegalArgumentException: No security protocol defined for listener INTERNAL'
+  - match: 'Missing required configuration "process.roles"'
+    class: setting-missing
+    object: KAFKA_PROCESS_ROLES
+    meaning: Kafka 4 runs only in KRaft mode, without ZooKeeper, and the settings for that mode are missing.
+    fix: >-
+      For a new broker, set KAFKA_PROCESS_ROLES, KAFKA_NODE_ID and the settings of the controller. If its data was
+      written with ZooKeeper, go back to the version that ran before, and migrate to KRaft on 3.9 first.
+    versions: ">=4.0"
+    source: apache/kafka docs/getting-started/upgrade.md @01c9fc03; the wording is from public reports
+    examples:
+      match:
+        - 'Exception in thread "main" org.apache.kafka.common.config.ConfigException: Missing required configuration "process.roles" which has no default value.'
 
   - id: kafka/advertised-loopback
     title: 'A Kafka client cannot connect to a broker on localhost'

@@ -67,3 +67,18 @@ rules:
       - 'LOGIN_ERROR{}user_not_found'
       - 'LOGIN_ERROR{}expired_code'
     meaning: Somebody typed a wrong name or password, or left the login page open too long.
+  - match: 'Hostname v1 options [{options}] are still in use'
+    class: setting-invalid
+    meaning: Keycloak 26 removed these options and ignores them, so addresses behind a proxy may be wrong.
+    fix: >-
+      Set KC_HOSTNAME to the full public URL, and remove the old options. Replace KC_PROXY with KC_PROXY_HEADERS only if
+      your proxy overwrites those headers.
+    versions: ">=26"
+    source: >-
+      keycloak/keycloak docs/documentation/upgrading/topics/changes/changes-26_0_0.adoc @02910196; the wording is from
+      its source code
+    examples:
+      match:
+        - |
+          WARNING: Hostname v1 options [proxy, hostname-strict-https] are still in use, please review your configuration
+          keycloak-1 exited with code 1

@@ -167,6 +167,33 @@ rules:
   - match: '''user'' entry ''@{}'' ignored in --skip-name-resolve mode'
     role: noise
     meaning: The anonymous account for the host name of the container, which nobody uses.
+  - match:
+      - 'Incorrect definition of table mysql.{table}: expected column'
+      - 'Event Scheduler: An error occurred when initializing system tables'
+    class: database-not-prepared
+    object: MARIADB_AUTO_UPGRADE
+    meaning: The system tables still have the layout of an older version.
+    fix: Make a backup, set MARIADB_AUTO_UPGRADE=1, and recreate the container.
+    source: mariadb-corporation/mariadb-docs docker-official-image-frequently-asked-questions.md @97b0d93e
+    examples:
+      match:
+        - '2026-01-05 10:00:00 0 [ERROR] Incorrect definition of table mysql.event: expected column ''definer'' at position 3 to have type varchar(, found type char(141).'
+        - '2026-01-05 10:00:00 0 [ERROR] mariadbd: Event Scheduler: An error occurred when initializing system tables. Disabling the Event Scheduler.'
+  - match: 'Bad magic header in tc log'
+    class: data-version
+    object: tc.log
+    meaning: The server was not shut down cleanly, and its transaction log is from another version or damaged.
+    fix: >-
+      Copy the data folder first. If the image has changed, start the version that ran before, and stop it with a long
+      stop_grace_period until it logs "Shutdown complete". Then upgrade.
+    source: mariadb-corporation/mariadb-docs docker-official-image-frequently-asked-questions.md @97b0d93e
+    examples:
+      match:
+        - |
+          mariadb-1  | 2026-01-05 10:00:00 0 [Note] Recovering after a crash using tc.log
+          mariadb-1  | 2026-01-05 10:00:00 0 [ERROR] Bad magic header in tc log
+          mariadb-1  | 2026-01-05 10:00:00 0 [ERROR] Can't init tc log
+          mariadb-1 exited with code 1
 
   - id: mariadb/aborted-connection
     title: 'A database connection was not closed cleanly'

@@ -102,3 +102,15 @@ rules:
   - match: 'Detected default credentials'
     role: noise
     meaning: Change the default credentials before others can reach the port.
+  - match: 'found backend type fs, expected xl or xl-single'
+    class: data-version
+    meaning: The data is in the file system format, which MinIO dropped with RELEASE.2022-10-29T06-21-33Z.
+    fix: >-
+      Run RELEASE.2022-10-24T18-35-07Z on this data. To upgrade, start a new server on an empty volume, and copy the
+      settings and buckets to it with mc.
+    source: >-
+      minio/docs source/operations/deployments/baremetal-migrate-fs-gateway.rst @35f2bb81; the wording is from its
+      source code
+    examples:
+      match:
+        - 'ERROR Unable to use the drive /data: Drive /data: found backend type fs, expected xl or xl-single - to migrate to a supported backend visit https://min.io/docs'

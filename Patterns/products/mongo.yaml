@@ -186,6 +186,17 @@ rules:
   - match: 'Soft rlimits for open file descriptors too low'
     role: noise
     meaning: Only a recommendation; the server still runs.
+  - match: 'MongoDB cannot start: Linux kernel versions 6.19 and newer has a known incompatibility'
+    class: wrong-platform
+    meaning: MongoDB 8 and later refuse to start on Linux 6.19 to 7.0.13, where their memory allocator can crash.
+    fix: >-
+      Update the host's kernel to 7.0.14 or later and pull the newest image of the same MongoDB series, or boot a kernel
+      before 6.19. Do not start an older MongoDB on this data.
+    versions: ">=8.0"
+    source: MongoDB manual, Release Notes for MongoDB 8.0; SERVER-121912; the wording is from public reports
+    examples:
+      match:
+        - '{"t":{"$date":"2026-01-05T10:00:00.000+00:00"},"s":"F","c":"CONTROL","id":12257600,"ctx":"main","msg":"MongoDB cannot start: Linux kernel versions 6.19 and newer has a known incompatibility with this version of MongoDB."}'
 
   - id: mongodb/already-running
     title: 'Another MongoDB uses the data directory'

@@ -65,3 +65,35 @@ rules:
   - match: 'Last session crashed'
     role: noise
     meaning: The last stop was not clean; it starts again.
+  - match:
+      - 'Unrecognized node type: n8n-nodes-base.executeCommand'
+      - 'Unrecognized node type: n8n-nodes-base.localFileTrigger'
+    class: refused-by-policy
+    object: NODES_EXCLUDE
+    meaning: n8n 2 turns off the nodes Execute Command and Local File Trigger by default.
+    fix: >-
+      Replace the node in the workflow. Decide whether to set NODES_EXCLUDE to a list without it instead: that lets
+      everyone who edits workflows run commands or read files in the container.
+    versions: ">=2"
+    source: n8n-io/n8n-docs docs/2-0-breaking-changes.md @074081b3; the wording is from public reports
+    examples:
+      match:
+        - 'Error: Unrecognized node type: n8n-nodes-base.executeCommand'
+  - match: 'Error: Command "n8n" not found'
+    class: start-command-broken
+    meaning: Since 1.0, the image's entrypoint runs n8n itself, so the command must not name it again.
+    fix: 'Remove the word n8n from command:, as in `command: worker`.'
+    versions: ">=1"
+    source: n8n-io/n8n-docs docs/1-0-migration-checklist.md @04f6a216; the wording is from public reports
+    examples:
+      match:
+        - |
+          n8n-1  | Error: Command "n8n" not found
+          n8n-1 exited with code 1
+  - match: 'Failed to start Python task runner in internal mode'
+    role: noise
+    meaning: Only Python in Code nodes is affected; since n8n 2 it needs the image n8nio/runners in external mode.
+    source: n8n-io/n8n-docs docs/2-0-breaking-changes.md @074081b3; the wording is from its source code
+    examples:
+      match:
+        - 'Failed to start Python task runner in internal mode. because Python 3 is missing from this system.'

@@ -107,3 +107,17 @@ rules:
   - match: 'Next step: Access your instance to finish the web-based installation!'
     role: noise
     meaning: The image waits for the installation in the browser because no admin user was given.
+  - match: 'Updates between multiple major versions and downgrades are unsupported'
+    class: data-version
+    replaces-data: true
+    meaning: The code is older than the data, or more than one major version ahead of it.
+    fix: >-
+      Compare the image with the version in config.php. If the image is older, use the newer one again. If a major
+      version was skipped, copy the present files and database, restore the backup from before the update, and upgrade
+      one major version at a time.
+    source: nextcloud/docker docker-entrypoint.sh @4de1eed6; the wording is from the updater of nextcloud/server
+    examples:
+      match:
+        - 'Exception: Updates between multiple major versions and downgrades are unsupported.'
+      no-match:
+        - 'Exception: Updates between multiple major versions and downgrades are unsupported. Permission denied'

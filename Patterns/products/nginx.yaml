@@ -226,6 +226,38 @@ rules:
   - match: 'client closed connection while waiting for request'
     role: noise
     meaning: A client disconnected.
+  - match: 'unknown directive "ssl" in {file}:{line}'
+    class: setting-invalid
+    object: ssl
+    meaning: nginx 1.25.1 removed the directive ssl.
+    fix: Replace `ssl on;` with the parameter ssl on each listen line of that server, as in `listen 443 ssl;`.
+    versions: ">=1.25.1"
+    source: nginx/nginx.org text/en/CHANGES @3924a7f8; the wording is from public reports
+    examples:
+      match:
+        - |
+          nginx-1  | 2026/01/05 10:00:00 [emerg] 1#1: unknown directive "ssl" in /etc/nginx/conf.d/default.conf:4
+          nginx-1 exited with code 1
+      no-match:
+        - '2026/01/05 10:00:00 [emerg] 1#1: unknown directive "ssl_certficate" in /etc/nginx/conf.d/default.conf:4'
+  - match: 'SSL_CTX_use_PrivateKey_file("{file}") failed'
+    class: tls
+    object: '{file}'
+    meaning: The key does not belong to the first certificate in the certificate file, or cannot be loaded.
+    fix: >-
+      Put the server's own certificate first in the file of ssl_certificate, before the chain, and use the key that
+      belongs to it.
+    source: nginx/nginx.org xml/en/docs/http/configuring_https_servers.xml @3924a7f8
+    examples:
+      match:
+        - '2026/01/05 10:00:00 [emerg] 1#1: SSL_CTX_use_PrivateKey_file("/etc/nginx/tls/example.key") failed (SSL: error:05800074:x509 certificate routines::key values mismatch)'
+  - match: 'accept() failed (53: Software caused connection abort)'
+    role: noise
+    meaning: A client closed its connection before nginx took it.
+    source: nginx/nginx.org xml/en/docs/faq/accept_failed.xml @3924a7f8
+    examples:
+      match:
+        - 'accept() failed (53: Software caused connection abort) while accepting new connection on 0.0.0.0:80'
 
   - id: nginx/bind-not-permitted
     title: 'nginx has no permission to bind a low port'

@@ -27,3 +27,46 @@ rules:
   - match: "CORS_ALLOW_ORIGIN IS SET TO '*'"
     role: noise
     meaning: Printed at every start with the default setting.
+  - match: 'Cannot add unique normalized user email index because duplicate emails exist'
+    class: data-version
+    meaning: This version allows one account for each email address, whatever its case, and the database has duplicates.
+    fix: >-
+      Back up the database. In the table user, give all but one account of each listed address another address, and
+      start again. Do not delete an account before its chats are moved.
+    source: open-webui/docs docs/troubleshooting/manual-database-migration.md @1eea3847
+    examples:
+      match:
+        - 'RuntimeError: Cannot add unique normalized user email index because duplicate emails exist: someone@example.com (x2). Merge or remove the duplicate users and rerun migrations.'
+  - match: 'No embedding model is loaded. Set RAG_EMBEDDING_MODEL'
+    class: file-missing
+    object: RAG_EMBEDDING_MODEL
+    meaning: The embedding model is not in the cache, and could not be downloaded, as in offline mode.
+    fix: >-
+      Mount a cache that holds the model, or set RAG_EMBEDDING_ENGINE to a server of yours, such as ollama. If it may go
+      online, start it once without OFFLINE_MODE and HF_HUB_OFFLINE.
+    source: open-webui/docs docs/troubleshooting/startup.mdx @1eea3847
+    examples:
+      match:
+        - 'ValueError: No embedding model is loaded. Set RAG_EMBEDDING_MODEL to a valid SentenceTransformer model name'
+  - match: 'Error decrypting tokens'
+    class: wrong-credentials
+    object: WEBUI_SECRET_KEY
+    meaning: Stored tokens were encrypted with another WEBUI_SECRET_KEY.
+    fix: >-
+      Set WEBUI_SECRET_KEY to its former value, the same on every replica. If that is lost, set a fixed new one, and
+      sign in to the tools again.
+    source: open-webui/docs docs/faq.mdx @1eea3847
+    examples:
+      match:
+        - '2026-01-05 10:00:00.000 | ERROR | Error decrypting tokens'
+  - match: 'Error transcribing chunk: Requested int8 compute type'
+    class: setting-invalid
+    object: WHISPER_COMPUTE_TYPE
+    meaning: The GPU cannot compute in int8, which speech recognition asks for.
+    fix: >-
+      Set WHISPER_COMPUTE_TYPE=float16, and update Open WebUI if it is 0.6.43. For a very old GPU, use the image without
+      CUDA.
+    source: open-webui/docs docs/troubleshooting/audio.mdx @1eea3847
+    examples:
+      match:
+        - 'Error transcribing chunk: Requested int8 compute type, but the target device or backend do not support efficient int8 computation'

@@ -87,3 +87,49 @@ rules:
   - match: 'Attempt {} failed! Trying again in {} seconds...'
     role: noise
     meaning: Normal while the database starts.
+  - match: 'Timeout while waiting on file {path} to remain unmodified'
+    class: limit-reached
+    object: '{path}'
+    meaning: A file in the consume folder was still being written when the consumer gave up.
+    fix: Raise PAPERLESS_CONSUMER_POLLING_DELAY, and move the file out of the folder and back in.
+    versions: "<3"
+    source: paperless-ngx/paperless-ngx docs/troubleshooting.md @0472dfe2
+    examples:
+      match:
+        - '[2026-01-05 10:00:00,000] [ERROR] [paperless.management.consumer] Timeout while waiting on file /usr/src/paperless/consume/scan.pdf to remain unmodified.'
+  - match: 'Not consuming file {path}: OS reports file as busy still'
+    class: data-locked
+    object: '{path}'
+    meaning: Another program still had the file open, so it was not imported.
+    fix: >-
+      Move the file out of the consume folder and back in. If it happens often, raise PAPERLESS_CONSUMER_INOTIFY_DELAY,
+      or PAPERLESS_CONSUMER_POLLING_DELAY with polling.
+    versions: "<3"
+    source: paperless-ngx/paperless-ngx docs/troubleshooting.md @0472dfe2
+    examples:
+      match:
+        - '[2026-01-05 10:00:00,000] [WARNING] [paperless.management.consumer] Not consuming file /usr/src/paperless/consume/scan.pdf: OS reports file as busy still'
+  - match: 'Creating PaperlessTask failed: db locked'
+    class: data-locked
+    meaning: Several workers write to the SQLite database at once.
+    fix: >-
+      Let them wait longer with PAPERLESS_DB_TIMEOUT (since version 3, timeout in PAPERLESS_DB_OPTIONS), or use fewer
+      workers.
+    source: paperless-ngx/paperless-ngx docs/troubleshooting.md @0472dfe2; docs/migration-v3.md @0d929770
+    examples:
+      match:
+        - '[2026-01-05 10:00:00,000] [ERROR] [paperless.management.consumer] Creating PaperlessTask failed: db locked'
+  - match: '[paperless.parsing.tesseract] Error while reading metadata'
+    role: noise
+    meaning: A PDF's metadata is not shown; the document itself is not affected.
+    source: paperless-ngx/paperless-ngx docs/troubleshooting.md @0472dfe2
+    examples:
+      match:
+        - '[2026-01-05 10:00:00,000] [WARNING] [paperless.parsing.tesseract] Error while reading metadata'
+  - match: 'Classifier error: No training data available'
+    role: noise
+    meaning: Automatic matching has no documents outside the inbox to learn from yet.
+    source: paperless-ngx/paperless-ngx docs/troubleshooting.md @0472dfe2
+    examples:
+      match:
+        - '[2026-01-05 10:00:00,000] [WARNING] [paperless.tasks] Classifier error: No training data available'

@@ -108,3 +108,31 @@ rules:
   - match: 'proceeding without encryption key'
     role: noise
     meaning: Normal without encryption.
+  - match: 'invalid url for trusted origin. Please check the trusted origins flag'
+    class: setting-invalid
+    meaning: Since 2.41, a trusted origin must be a full URL; a host name alone stops the server.
+    fix: >-
+      Write each trusted origin, in the variable or in --trusted-origins, with its scheme, as in
+      https://portainer.example.com.
+    versions: ">=2.41"
+    source: portainer/portainer-docs faqs/troubleshooting/logs-errors-and-debugging @1f34f084
+    examples:
+      match:
+        - '2026/01/05 10:00AM FTL failed to build server | error="invalid url for trusted origin. Please check the trusted origins flag. trusted_origin: \"portainer.example.com\""'
+  - match: 'Failed to validate Origin or Referer'
+    class: refused-by-policy
+    meaning: The address in the browser differs from the one that Portainer sees, usually behind a proxy, so changes get 403.
+    fix: Make the proxy pass on the Host header. Or, if the origin in the line is your own, add it to --trusted-origins.
+    source: portainer/portainer-docs faqs/troubleshooting/logs-errors-and-debugging @1f34f084; the wording is from its source code
+    examples:
+      match:
+        - '2026/01/05 10:00AM ERR Failed to validate Origin or Referer | error="origin invalid"'
+  - match: 'Failed logging user activity'
+    class: file-missing
+    object: useractivity.db
+    meaning: The file useractivity.db in Portainer's volume is missing or cannot be written, which also hinders backups.
+    fix: Restart Portainer, which creates the file again. If the error returns, check that it may write to its volume.
+    source: portainer/portainer-docs faqs/troubleshooting/logs-errors-and-debugging @0b7a58d3
+    examples:
+      match:
+        - '2026/01/05 10:00AM ERR Failed logging user activity'

@@ -229,6 +229,19 @@ rules:
     examples:
       match:
         - 'ERROR The input is a PostgreSQL custom-format dump'
+  - match: 'The collation in the database was created using version {old}, but the operating system provides version'
+    class: data-version
+    meaning: The image has another ICU or C library, which may sort text differently than the existing indexes.
+    fix: >-
+      Go back to the previous image variant. Or make a backup, run REINDEX on every index that uses the collation, and
+      only then run the ALTER COLLATION statement of the hint.
+    source: PostgreSQL manual, ALTER COLLATION, Notes
+    examples:
+      match:
+        - |
+          WARNING:  collation "de-x-icu" has version mismatch
+          DETAIL:  The collation in the database was created using version 153.14, but the operating system provides version 153.120.
+          db-1 exited with code 1
 
   - id: postgres/already-running
     title: 'The PostgreSQL data directory is locked'

@@ -44,6 +44,28 @@ rules:
   - match: 'Error on ingesting out-of-order samples'
     role: noise
     meaning: A target sends samples with old timestamps; other targets are not affected.
+  - match: 'and no fallback_scrape_protocol specified for target'
+    class: protocol-mismatch
+    object: fallback_scrape_protocol
+    meaning: Since version 3, a scrape fails if the target sends no Content-Type of a metrics format.
+    fix: >-
+      If the target does send metrics, set fallback_scrape_protocol in its job. If it sends HTML or JSON, correct
+      metrics_path instead.
+    versions: ">=3"
+    source: prometheus/prometheus docs/migration.md @0d3a842a; the wording is from its source code
+    examples:
+      match:
+        - 'time=2026-01-05T10:00:00.000Z level=ERROR source=scrape.go:1631 msg="Failed to determine correct type of scrape target." component="scrape manager" err="non-compliant scrape target sending blank Content-Type and no fallback_scrape_protocol specified for target"'
+  - match: 'expected Alertmanager api version to be one of [v2] but got v1'
+    class: setting-invalid
+    object: api_version
+    meaning: Prometheus 3 no longer uses version 1 of Alertmanager's API.
+    fix: 'Set api_version: v2 under alerting.alertmanagers; that needs Alertmanager 0.16 or later.'
+    versions: ">=3"
+    source: prometheus/prometheus docs/migration.md @0d3a842a; the wording is from its source code
+    examples:
+      match:
+        - 'time=2026-01-05T10:00:00.000Z level=ERROR source=main.go:1 msg="Error loading config (--config.file=/etc/prometheus/prometheus.yml)" err="parsing YAML file /etc/prometheus/prometheus.yml: expected Alertmanager api version to be one of [v2] but got v1"'
 
   - id: prometheus/already-running
     title: 'Another Prometheus uses the data folder'

@@ -147,6 +147,33 @@ rules:
   - match: '[warning] {} Deprecated features: '
     role: noise
     meaning: The feature still works. A denied feature is logged with the same words, but as an error.
+  - match:
+      - 'INTERNAL_ERROR - Feature `transient_nonexcl_queues` is deprecated'
+    class: refused-by-policy
+    object: transient_nonexcl_queues
+    any-program: true
+    meaning: Since 4.3, RabbitMQ refuses queues that are neither durable nor exclusive.
+    fix: >-
+      Make the client declare the queue as durable or exclusive. Until then, add
+      deprecated_features.permit.transient_nonexcl_queues = true to rabbitmq.conf, and restart RabbitMQ.
+    versions: ">=4.3"
+    source: rabbitmq/rabbitmq-website docs/queues.md @0acf2a42; the wording is from public reports
+    examples:
+      match:
+        - 'amqp.exceptions.InternalError: Queue.declare: (541) INTERNAL_ERROR - Feature `transient_nonexcl_queues` is deprecated.'
+      no-match:
+        - '2026-01-05 10:00:00.000000+00:00 [warning] <0.700.0> Deprecated features: `transient_nonexcl_queues`: Feature `transient_nonexcl_queues` is deprecated.'
+  - match:
+      - 'ssl_upgrade_error,{}ekeyfile'
+      - 'ssl_upgrade_error,{}ecertfile'
+    class: tls
+    meaning: The broker's key or certificate file is not valid.
+    fix: Give ssl_options.keyfile and ssl_options.certfile a key and a certificate that belong together, both in PEM format.
+    source: rabbitmq/rabbitmq-website docs/troubleshooting-ssl.md @0acf2a42
+    examples:
+      match:
+        - '2026-01-05 10:00:00.000000+00:00 [error] <0.700.0> {ssl_upgrade_error, ekeyfile}'
+        - '2026-01-05 10:00:00.000000+00:00 [error] <0.700.0> {ssl_upgrade_error, ecertfile}'
 
   - id: rabbitmq/auth-failed
     title: 'RabbitMQ refuses a login'

@@ -187,3 +187,54 @@ rules:
     examples:
       match:
         - 'ERROR Router defined multiple times with different configurations'
+  - match: 'error while adding rule {matcher}: unexpected number of parameters'
+    class: setting-invalid
+    object: '{matcher}'
+    meaning: Since version 3, most matchers take one value, so this router is not served.
+    fix: >-
+      Write one matcher for each value, joined by ||, as in Host(`a`) || Host(`b`). Until then,
+      core.defaultRuleSyntax=v2 keeps the old syntax.
+    versions: ">=3"
+    source: traefik/traefik docs/content/migrate/v2-to-v3-details.md @13999ce7; the wording is from its source code
+    examples:
+      match:
+        - '2026-01-05T10:00:00Z ERR error="error while adding rule Host: unexpected number of parameters; got 2, expected one of [1]" entryPointName=web routerName=shop@docker'
+  - match: 'HTTP3 is not an experimental feature in v3'
+    class: setting-invalid
+    object: experimental.http3
+    meaning: Traefik 3 does not start with the option experimental.http3.
+    fix: Remove experimental.http3, and keep the option http3 of the entry point.
+    versions: ">=3"
+    source: traefik/traefik docs/content/migrate/v2-to-v3-details.md @13999ce7; the wording is from its source code
+    examples:
+      match:
+        - '2026-01-05T10:00:00Z ERR HTTP3 is not an experimental feature in v3 and the associated enablement has been removed.'
+  - match: '{backend:word} Tracing backend has been removed in v3'
+    class: setting-invalid
+    meaning: Traefik 3 sends traces only with OpenTelemetry, and does not start with the options of another backend.
+    fix: Remove the tracing options of {backend}, and send the traces to an OTLP endpoint instead.
+    versions: ">=3"
+    source: traefik/traefik docs/content/migrate/v2-to-v3-details.md @13999ce7; the wording is from its source code
+    examples:
+      match:
+        - '2026-01-05T10:00:00Z ERR Jaeger Tracing backend has been removed in v3, please remove all Jaeger-related Tracing static configuration for Traefik to start.'
+  - match: '`tls.CAOptional` option has been removed in v3'
+    class: setting-invalid
+    object: tls.caOptional
+    meaning: Traefik 3 does not start with the option tls.caOptional of a provider.
+    fix: Remove tls.caOptional from the static configuration, and keep the other tls options.
+    versions: ">=3"
+    source: traefik/traefik docs/content/migrate/v2-to-v3-details.md @13999ce7; the wording is from its source code
+    examples:
+      match:
+        - '2026-01-05T10:00:00Z ERR HTTP provider `tls.CAOptional` option has been removed in v3, as TLS client authentication is a server side option'
+  - match: 'provider `namespace` option has been removed'
+    class: setting-invalid
+    object: namespace
+    meaning: Traefik 3 does not start with the option namespace of Consul or Nomad.
+    fix: Rename the option to namespaces, which takes a list.
+    versions: ">=3"
+    source: traefik/traefik docs/content/migrate/v2-to-v3-details.md @13999ce7; the wording is from its source code
+    examples:
+      match:
+        - '2026-01-05T10:00:00Z ERR Nomad provider `namespace` option has been removed, please use the `namespaces` option instead.'
