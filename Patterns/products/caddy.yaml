@@ -116,3 +116,16 @@ rules:
   - match: 'failed to sufficiently increase receive buffer size'
     role: noise
     meaning: Only a performance hint.
+  - match: 'parsing caddyfile tokens for ''{directive}'': wrong argument count or unexpected line ending after ''{word}'', at {file}:{line:int}'
+    class: setting-invalid
+    object: '{file}:{line}'
+    meaning: The directive {directive} has too few or too many arguments.
+    fix: >-
+      Correct the arguments of {directive} in line {line} of {file}. If the line has an environment variable, set it: an
+      empty one leaves no argument.
+    source: >-
+      caddyserver/caddy caddyconfig/caddyfile/dispenser.go; caddyserver/website src/docs/markdown/caddyfile/concepts.md
+      @1a6bbd7d
+    examples:
+      match:
+        - 'Error: adapting config using caddyfile: parsing caddyfile tokens for ''root'': wrong argument count or unexpected line ending after ''root'', at /etc/caddy/Caddyfile:3'

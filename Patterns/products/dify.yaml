@@ -55,3 +55,14 @@ rules:
     meaning: The password in .env differs from the one in the existing volume.
     fix: Use the old password, or change it inside PostgreSQL; deleting the volume loses the data.
     source: langgenius/dify#18631
+  - match: 'PluginDaemonInternalServerError: killed by timeout'
+    class: limit-reached
+    object: PLUGIN_MAX_EXECUTION_TIMEOUT
+    meaning: A call to a plugin, such as a model or a tool, took longer than the plugin daemon allows.
+    fix: >-
+      Check that the model or tool answers. If it is only slow, raise PLUGIN_MAX_EXECUTION_TIMEOUT (in seconds) of the
+      plugin daemon.
+    source: langgenius/dify-plugin-daemon internal/service/base_sse.go @0b1c8612; Dify's compose file
+    examples:
+      match:
+        - 'ERROR PluginDaemonInternalServerError: killed by timeout'

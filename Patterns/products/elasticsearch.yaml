@@ -194,6 +194,18 @@ rules:
     examples:
       match:
         - 'java.lang.IllegalArgumentException: unknown secure setting [s3.client.default.acess_key]'
+  - match: 'bootstrap checks failed. You must address the points described in the following {cause}'
+    class: setting-invalid
+    meaning: The host or the settings do not meet a requirement for production.
+    fix: >-
+      Correct what the lines with "bootstrap check failure" name. If the log lacks them, check that `sysctl
+      vm.max_map_count` on the host is at least 262144, and that the ulimit nofile is at least 65535.
+    source: elastic/docs-content deploy-manage/deploy/self-managed/install-elasticsearch-docker-prod.md @089e652d
+    examples:
+      match:
+        - |
+          elasticsearch-1  | ERROR: [2] bootstrap checks failed. You must address the points described in the following [2] lines before starting Elasticsearch.
+          elasticsearch-1 exited with code 78
 
   - id: elasticsearch/bootstrap-checks
     title: 'Elasticsearch refuses to start: a bootstrap check fails'

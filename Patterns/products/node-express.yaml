@@ -75,3 +75,17 @@ rules:
   - match: '(Use `node --trace-'
     role: noise
     meaning: A hint for the developer.
+  - match: 'The ''X-Forwarded-For'' header is set but the Express ''trust proxy'' setting is false'
+    class: setting-missing
+    object: trust proxy
+    any-program: true
+    meaning: Express does not trust the proxy before it, so express-rate-limit counts all visitors as one.
+    fix: >-
+      If it runs behind your proxy, set Express's trust proxy to the exact number of proxies, in the code or with the
+      application's own setting. Do not set it to true: visitors could then forge their address.
+    source: >-
+      express-rate-limit/express-rate-limit docs/guides/troubleshooting-proxy-issues.mdx @13235ed1; the wording is from
+      public reports
+    examples:
+      match:
+        - 'ValidationError: The ''X-Forwarded-For'' header is set but the Express ''trust proxy'' setting is false (default).'

@@ -238,3 +238,13 @@ rules:
     examples:
       match:
         - '2026-01-05T10:00:00Z ERR Nomad provider `namespace` option has been removed, please use the `namespaces` option instead.'
+  - match: 'Pilot configuration has been removed in v3'
+    class: setting-invalid
+    object: pilot
+    meaning: Traefik 3 does not start with the options of Pilot, a service that has ended.
+    fix: Remove every pilot option, such as --pilot.token, from the command and the static configuration.
+    versions: ">=3"
+    source: traefik/traefik docs/content/migrate/v2-to-v3-details.md @13999ce7; the wording is from its source code
+    examples:
+      match:
+        - '2026-01-05T10:00:00Z ERR Pilot configuration has been removed in v3, please remove all Pilot-related install configuration for Traefik to start.'
