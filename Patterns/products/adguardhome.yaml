@@ -1,5 +1,6 @@
 product: adguardhome
 images: [adguard/adguardhome]
+repository: https://github.com/AdguardTeam/AdGuardHome
 data:
   - {path: /opt/adguardhome/work}
   - {path: /opt/adguardhome/conf}

@@ -1,5 +1,6 @@
 product: airflow
 images: [apache/airflow]
+repository: https://github.com/apache/airflow
 data:
   - {path: /opt/airflow/logs, uid: 50000, note: 'uid: AIRFLOW_UID (default 50000), group 0'}
   - {path: /opt/airflow/dags, read: true, note: 'uid: AIRFLOW_UID (default 50000), group 0'}

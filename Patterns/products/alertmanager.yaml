@@ -1,5 +1,6 @@
 product: alertmanager
 images: [prom/alertmanager, quay.io/prometheus/alertmanager]
+repository: https://github.com/prometheus/alertmanager
 data:
   - {path: /alertmanager, uid: 65534}
 rules:

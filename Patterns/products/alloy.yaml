@@ -1,5 +1,6 @@
 product: alloy
 images: [grafana/alloy, grafana/agent]
+repository: https://github.com/grafana/alloy
 data:
   - {path: /var/lib/alloy/data, note: root by default}
 rules:

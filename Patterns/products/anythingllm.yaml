@@ -1,5 +1,6 @@
 product: anythingllm
 images: [mintplexlabs/anythingllm]
+repository: https://github.com/Mintplex-Labs/anything-llm
 data:
   - {path: /app/server/storage, uid: 1000}
 rules:

@@ -1,5 +1,6 @@
 product: apisix
 images: [apache/apisix, bitnami/apisix]
+repository: https://github.com/apache/apisix
 rules:
   - match: 'all etcd nodes are unavailable'
     class: connection-refused

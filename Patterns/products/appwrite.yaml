@@ -1,5 +1,6 @@
 product: appwrite
 images: [appwrite/appwrite]
+repository: https://github.com/appwrite/appwrite
 data:
   - {path: /storage/uploads, note: 'uid: 82 or 33'}
 rules:

@@ -1,5 +1,6 @@
 product: arangodb
 images: [arangodb, arangodb/arangodb, arangodb/enterprise]
+repository: https://github.com/arangodb/arangodb
 data:
   - {path: /var/lib/arangodb3}
   - {path: /var/lib/arangodb3-apps}

@@ -1,5 +1,6 @@
 product: audiobookshelf
 images: [ghcr.io/advplyr/audiobookshelf]
+repository: https://github.com/advplyr/audiobookshelf
 data:
   - {path: /config}
   - {path: /metadata}

@@ -1,5 +1,6 @@
 product: authelia
 images: [authelia/authelia, ghcr.io/authelia/authelia]
+repository: https://github.com/authelia/authelia
 data:
   - {path: /config, note: uid from PUID}
 rules:

@@ -1,5 +1,6 @@
 product: authentik
 images: [ghcr.io/goauthentik/server, beryju/authentik]
+repository: https://github.com/goauthentik/authentik
 data:
   - {path: /media}
   - {path: /certs}

@@ -1,5 +1,6 @@
 product: azurite
 images: [mcr.microsoft.com/azure-storage/azurite]
+repository: https://github.com/Azure/Azurite
 data:
   - {path: /data}
 rules:

@@ -1,5 +1,6 @@
 product: baserow
 images: [baserow/baserow, baserow/backend]
+repository: https://github.com/bram2w/baserow
 data:
   - {path: /baserow/data}
 rules:

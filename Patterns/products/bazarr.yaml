@@ -1,5 +1,6 @@
 product: bazarr
 images: [lscr.io/linuxserver/bazarr, linuxserver/bazarr, ghcr.io/hotio/bazarr]
+repository: https://github.com/morpheus65535/bazarr
 data:
   - {path: /config, note: 'uid: PUID'}
 rules:

@@ -1,5 +1,6 @@
 product: bookstack
 images: [lscr.io/linuxserver/bookstack, linuxserver/bookstack, solidnerd/bookstack]
+repository: https://github.com/BookStackApp/BookStack
 data:
   - {path: /config, note: 'uid: PUID'}
 rules:

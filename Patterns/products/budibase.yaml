@@ -1,5 +1,6 @@
 product: budibase
 images: [budibase/budibase, budibase/apps, budibase/worker]
+repository: https://github.com/Budibase/budibase
 data:
   - {path: /data}
 rules:

@@ -1,5 +1,6 @@
 product: caddy
 images: [caddy, lucaslorentz/caddy-docker-proxy, slothcroissant/caddy-cloudflaredns]
+repository: https://github.com/caddyserver/caddy
 data:
   - {path: /data, note: "certificates; must be kept, or the authority's limits are reached"}
   - {path: /config, note: saved configuration}

@@ -1,5 +1,6 @@
 product: cadvisor
 images: [gcr.io/cadvisor/cadvisor, google/cadvisor, ghcr.io/google/cadvisor, zcube/cadvisor]
+repository: https://github.com/google/cadvisor
 rules:
   - match: 'Starting cAdvisor version'
     role: ready

@@ -1,5 +1,6 @@
 product: cal.com
 images: [calcom/cal.com, calcom.docker.scarf.sh/calcom/cal.com]
+repository: https://github.com/calcom/cal.com
 rules:
   - role: ready
     match:

@@ -1,5 +1,6 @@
 product: calibre-web
 images: [lscr.io/linuxserver/calibre-web, linuxserver/calibre-web, crocodilestick/calibre-web-automated, technosoft2000/calibre-web]
+repository: https://github.com/janeczku/calibre-web
 data:
   - {path: /config, note: 'uid: PUID'}
   - {path: /books, note: 'the Calibre library with metadata.db; uid: PUID'}

@@ -1,6 +1,7 @@
 product: cassandra
 images: [cassandra, bitnami/cassandra, scylladb/scylla, datastax/dse-server]
 image-names: [cassandra]
+repository: https://github.com/docker-library/cassandra
 data:
   - {path: /var/lib/cassandra, uid: 999, store: true, volume: true}
   - {path: /bitnami/cassandra, uid: 1001, of: bitnami, store: true}

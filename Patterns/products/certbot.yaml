@@ -1,5 +1,6 @@
 product: certbot
 images: [certbot/certbot, certbot/dns-cloudflare, linuxserver/swag]
+repository: https://github.com/certbot/certbot
 data:
   - {path: /etc/letsencrypt, note: 'live has only links into archive: mount the whole'}
 rules:

@@ -1,5 +1,6 @@
 product: changedetection
 images: [ghcr.io/dgtlmoon/changedetection.io, dgtlmoon/changedetection.io, lscr.io/linuxserver/changedetection.io]
+repository: https://github.com/dgtlmoon/changedetection.io
 data:
   - {path: /datastore}
 rules:

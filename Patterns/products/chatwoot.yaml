@@ -1,5 +1,6 @@
 product: chatwoot
 images: [chatwoot/chatwoot]
+repository: https://github.com/chatwoot/chatwoot
 data:
   - {path: /app/storage}
 rules:

@@ -1,5 +1,6 @@
 product: chroma
 images: [chromadb/chroma, ghcr.io/chroma-core/chroma]
+repository: https://github.com/chroma-core/chroma
 data:
   - {path: /data, note: 1.0 and later; /chroma/chroma before}
 rules:

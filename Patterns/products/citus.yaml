@@ -1,5 +1,6 @@
 product: citus
 images: [citusdata/citus]
+repository: https://github.com/citusdata/citus
 rules:
   - class: data-version
     match:

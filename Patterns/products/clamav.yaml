@@ -1,5 +1,6 @@
 product: clamav
 images: [clamav/clamav, clamav/clamav-debian, mailu/clamav]
+repository: https://github.com/Cisco-Talos/clamav
 data:
   - {path: /var/lib/clamav}
 rules:

@@ -1,6 +1,7 @@
 product: clickhouse
 images: [clickhouse, clickhouse/clickhouse-server, yandex/clickhouse-server, altinity/clickhouse-server, bitnami/clickhouse]
 image-names: [clickhouse-server, clickhouse]
+repository: https://github.com/ClickHouse/ClickHouse
 data:
   - {path: /var/lib/clickhouse, uid: 101, store: true, volume: true}
   - {path: /var/log/clickhouse-server, uid: 101, note: the real log}

@@ -1,5 +1,6 @@
 product: cloudflared
 images: [cloudflare/cloudflared]
+repository: https://github.com/cloudflare/cloudflared
 data:
   - {path: /etc/cloudflared, read: true, note: only without a token}
 rules:

@@ -1,5 +1,6 @@
 product: cockroachdb
 images: [cockroachdb/cockroach, cockroachdb/cockroach-unstable]
+repository: https://github.com/cockroachdb/cockroach
 data:
   - {path: /cockroach/cockroach-data}
 rules:

@@ -1,5 +1,6 @@
 product: code-server
 images: [codercom/code-server, lscr.io/linuxserver/code-server, linuxserver/code-server]
+repository: https://github.com/coder/code-server
 data:
   - {path: /home/coder}
   - {path: /config, of: linuxserver}

@@ -1,5 +1,6 @@
 product: coder
 images: [ghcr.io/coder/coder]
+repository: https://github.com/coder/coder
 data:
   - {path: /home/coder/.config, note: 'where there is no PostgreSQL of its own'}
 rules:

@@ -1,5 +1,6 @@
 product: collabora
 images: [collabora/code]
+repository: https://github.com/CollaboraOnline/online
 rules:
   - match: 'Ready to accept connections on port'
     role: ready

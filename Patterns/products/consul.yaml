@@ -1,5 +1,6 @@
 product: consul
 images: [hashicorp/consul, consul, bitnami/consul]
+repository: https://github.com/hashicorp/consul
 data:
   - {path: /consul/data}
   - {path: /consul/config, read: true}

@@ -1,5 +1,6 @@
 product: coredns
 images: [coredns/coredns]
+repository: https://github.com/coredns/coredns
 rules:
   - match: 'CoreDNS-1.'
     role: ready

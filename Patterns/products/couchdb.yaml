@@ -1,6 +1,7 @@
 product: couchdb
 images: [couchdb, apache/couchdb, bitnami/couchdb]
 image-names: [couchdb]
+repository: https://github.com/apache/couchdb
 data:
   - {path: /opt/couchdb/data, store: true, volume: true}
   - {path: /opt/couchdb/etc/local.d, note: settings made at run time}

@@ -1,5 +1,6 @@
 product: crowdsec
 images: [crowdsecurity/crowdsec]
+repository: https://github.com/crowdsecurity/crowdsec
 data:
   - {path: /var/lib/crowdsec/data}
   - {path: /etc/crowdsec}

@@ -1,5 +1,6 @@
 product: dagster
 images: [dagster/dagster-k8s, dagster/dagster-celery-k8s, dagster/user-code-example]
+repository: https://github.com/dagster-io/dagster
 data:
   - {path: /opt/dagster/dagster_home, note: 'as set by DAGSTER_HOME'}
 rules:

@@ -1,5 +1,6 @@
 product: dex
 images: [dexidp/dex, ghcr.io/dexidp/dex]
+repository: https://github.com/dexidp/dex
 data:
   - {path: /var/dex}
 rules:

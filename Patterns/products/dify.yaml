@@ -1,5 +1,6 @@
 product: dify
 images: [langgenius/dify-api, langgenius/dify-web, langgenius/dify-plugin-daemon, langgenius/dify-sandbox]
+repository: https://github.com/langgenius/dify
 data:
   - {path: /app/api/storage}
 rules:

@@ -1,5 +1,6 @@
 product: directus
 images: [directus/directus]
+repository: https://github.com/directus/directus
 data:
   - {path: /directus/uploads, written: true}
   - {path: /directus/database}

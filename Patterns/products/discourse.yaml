@@ -1,5 +1,6 @@
 product: discourse
 images: [discourse/base, bitnami/discourse]
+repository: https://github.com/discourse/discourse_docker
 data:
   - {path: /var/discourse/shared/standalone}
 rules:

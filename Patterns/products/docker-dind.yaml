@@ -1,6 +1,7 @@
 product: docker-dind
 title: Docker-in-Docker
 images: [docker]
+repository: https://github.com/docker-library/docker
 data:
   - {path: /var/lib/docker}
 rules:

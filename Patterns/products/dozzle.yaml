@@ -1,5 +1,6 @@
 product: dozzle
 images: [amir20/dozzle, ghcr.io/amir20/dozzle]
+repository: https://github.com/amir20/dozzle
 data:
   - {path: /data, note: 'only with users or notifications'}
 rules:

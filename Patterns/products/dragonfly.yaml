@@ -1,5 +1,6 @@
 product: dragonfly
 images: [docker.dragonflydb.io/dragonflydb/dragonfly, ghcr.io/dragonflydb/dragonfly]
+repository: https://github.com/dragonflydb/dragonfly
 data:
   - {path: /data}
 rules:

@@ -1,5 +1,6 @@
 product: drone
 images: [drone/drone, drone/drone-runner-docker]
+repository: https://github.com/drone/drone
 data:
   - {path: /data}
 rules:

@@ -1,5 +1,6 @@
 product: drupal
 images: [drupal, bitnami/drupal, bitnamilegacy/drupal]
+repository: https://github.com/docker-library/drupal
 data:
   - {path: /var/www/html/sites}
   - {path: /opt/drupal/web/sites}

@@ -1,5 +1,6 @@
 product: duplicati
 images: [duplicati/duplicati, lscr.io/linuxserver/duplicati, linuxserver/duplicati]
+repository: https://github.com/duplicati/duplicati
 data:
   - {path: /data, note: 'official image'}
   - {path: /config, of: linuxserver}

@@ -1,6 +1,7 @@
 product: elasticsearch
 images: [elasticsearch, docker.elastic.co/elasticsearch/elasticsearch, bitnami/elasticsearch, bitnamilegacy/elasticsearch]
 image-names: [elasticsearch]
+repository: https://github.com/elastic/elasticsearch
 data:
   - {path: /usr/share/elasticsearch/data, uid: '1000:0', store: true}
 rules:

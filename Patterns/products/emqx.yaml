@@ -1,5 +1,6 @@
 product: emqx
 images: [emqx/emqx, emqx, emqx/emqx-enterprise]
+repository: https://github.com/emqx/emqx
 data:
   - {path: /opt/emqx/data}
   - {path: /opt/emqx/log}

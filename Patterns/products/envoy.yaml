@@ -1,5 +1,6 @@
 product: envoy
 images: [envoyproxy/envoy, envoyproxy/envoy-alpine]
+repository: https://github.com/envoyproxy/envoy
 rules:
   - match: 'all dependencies initialized. starting workers'
     role: ready

@@ -1,5 +1,6 @@
 product: erpnext
 images: [frappe/erpnext, frappe/bench]
+repository: https://github.com/frappe/frappe_docker
 data:
   - {path: /home/frappe/frappe-bench/sites}
 rules:

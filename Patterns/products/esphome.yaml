@@ -1,5 +1,6 @@
 product: esphome
 images: [ghcr.io/esphome/esphome, esphome/esphome]
+repository: https://github.com/esphome/esphome
 data:
   - {path: /config}
   - {path: /cache}

@@ -1,6 +1,7 @@
 product: etcd
 images: [quay.io/coreos/etcd, gcr.io/etcd-development/etcd, bitnami/etcd, bitnamilegacy/etcd]
 image-names: [etcd]
+repository: https://github.com/etcd-io/etcd
 data:
   - {path: /var/lib/etcd, uid: 0, store: true, relative: true, variable: ETCD_DATA_DIR, option: [--data-dir, -data-dir], note: the working directory; without --data-dir the data is in NAME.etcd below it}
   - {path: /bitnami/etcd, uid: 1001, of: bitnami, store: true}

@@ -1,5 +1,6 @@
 product: etherpad
 images: [etherpad/etherpad]
+repository: https://github.com/ether/etherpad-lite
 data:
   - {path: /opt/etherpad-lite/var, uid: 5001}
 rules:

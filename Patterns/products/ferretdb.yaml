@@ -1,5 +1,6 @@
 product: ferretdb
 images: [ghcr.io/ferretdb/ferretdb, ghcr.io/ferretdb/ferretdb-eval]
+repository: https://github.com/FerretDB/FerretDB
 data:
   - {path: /state}
 rules:

@@ -1,5 +1,6 @@
 product: filebrowser
 images: [filebrowser/filebrowser, hurlenko/filebrowser]
+repository: https://github.com/filebrowser/filebrowser
 data:
   - {path: /srv, read: true}
   - {path: /database, uid: 1000}

@@ -1,5 +1,6 @@
 product: firefly-iii
 images: [fireflyiii/core]
+repository: https://github.com/firefly-iii/firefly-iii
 data:
   - {path: /var/www/html/storage/upload, written: true}
 rules:

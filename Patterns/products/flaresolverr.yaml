@@ -1,5 +1,6 @@
 product: flaresolverr
 images: [ghcr.io/flaresolverr/flaresolverr, flaresolverr/flaresolverr, 21hsmw/flaresolverr, alexfozor/flaresolverr]
+repository: https://github.com/FlareSolverr/FlareSolverr
 rules:
   - match: 'Error solving the challenge. Timeout after {seconds} seconds.'
     class: peer-unreachable

@@ -1,5 +1,6 @@
 product: flowise
 images: [flowiseai/flowise]
+repository: https://github.com/FlowiseAI/Flowise
 data:
   - {path: /root/.flowise}
 rules:

@@ -1,5 +1,6 @@
 product: fluent-bit
 images: [fluent/fluent-bit, cr.fluentbit.io/fluent/fluent-bit, bitnami/fluent-bit]
+repository: https://github.com/fluent/fluent-bit
 data:
   - {path: /fluent-bit/etc, read: true, note: configuration}
 rules:

@@ -1,5 +1,6 @@
 product: fluentd
 images: [fluent/fluentd, fluent/fluentd-kubernetes-daemonset, bitnami/fluentd]
+repository: https://github.com/fluent/fluentd
 data:
   - {path: /fluentd/log, note: uid 100 in Alpine tags}
 rules:

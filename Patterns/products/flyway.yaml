@@ -1,5 +1,6 @@
 product: flyway
 images: [flyway/flyway, redgate/flyway]
+repository: https://github.com/flyway/flyway
 data:
   - {path: /flyway/sql, read: true}
 rules:

@@ -1,5 +1,6 @@
 product: focalboard
 images: [mattermost/focalboard]
+repository: https://github.com/mattermost-community/focalboard
 data:
   - {path: /opt/focalboard/data}
 rules:

@@ -1,5 +1,6 @@
 product: forgejo
 images: [codeberg.org/forgejo/forgejo, data.forgejo.org/forgejo/forgejo]
+repository: https://codeberg.org/forgejo/forgejo
 data:
   - {path: /data, note: USER_UID}
   - {path: /var/lib/gitea, note: rootless tags}

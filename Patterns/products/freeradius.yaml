@@ -1,5 +1,6 @@
 product: freeradius
 images: [freeradius/freeradius-server]
+repository: https://github.com/FreeRADIUS/freeradius-server
 data:
   - {path: /etc/raddb, read: true, note: /etc/freeradius in the Debian image}
 rules:

@@ -1,5 +1,6 @@
 product: freshrss
 images: [freshrss/freshrss, lscr.io/linuxserver/freshrss, linuxserver/freshrss]
+repository: https://github.com/FreshRSS/FreshRSS
 data:
   - {path: /var/www/FreshRSS/data}
   - {path: /var/www/FreshRSS/extensions}

@@ -1,5 +1,6 @@
 product: frigate
 images: [ghcr.io/blakeblackshear/frigate, blakeblackshear/frigate]
+repository: https://github.com/blakeblackshear/frigate
 data:
   - {path: /config}
   - {path: /media/frigate}

@@ -1,5 +1,6 @@
 product: gatus
 images: [twinproduction/gatus, ghcr.io/twin/gatus]
+repository: https://github.com/TwiN/gatus
 data:
   - {path: /data, note: 'only with storage: type: sqlite'}
 rules:

@@ -1,5 +1,6 @@
 product: ghost
 images: [ghost]
+repository: https://github.com/TryGhost/Ghost
 data:
   - {path: /var/lib/ghost/content, written: true}
 rules:

@@ -1,5 +1,6 @@
 product: gitea
 images: [gitea/gitea, docker.gitea.com/gitea]
+repository: https://github.com/go-gitea/gitea
 data:
   - {path: /data, note: USER_UID}
   - {path: /var/lib/gitea, note: rootless tags}

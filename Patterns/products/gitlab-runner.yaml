@@ -1,5 +1,6 @@
 product: gitlab-runner
 images: [gitlab/gitlab-runner]
+repository: https://gitlab.com/gitlab-org/gitlab-runner
 data:
   - {path: /etc/gitlab-runner}
 rules:

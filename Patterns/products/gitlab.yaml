@@ -1,5 +1,6 @@
 product: gitlab
 images: [gitlab/gitlab-ce, gitlab/gitlab-ee]
+repository: https://gitlab.com/gitlab-org/gitlab
 data:
   - {path: /etc/gitlab}
   - {path: /var/opt/gitlab, note: 'uid: 998 and others'}

@@ -1,5 +1,6 @@
 product: glances
 images: [nicolargo/glances, joweisberg/glances]
+repository: https://github.com/nicolargo/glances
 rules:
   - role: ready
     match:

@@ -1,5 +1,6 @@
 product: gluetun
 images: [qmcgaw/gluetun, ghcr.io/qdm12/gluetun]
+repository: https://github.com/qdm12/gluetun
 data:
   - {path: /gluetun}
 rules:

@@ -1,5 +1,6 @@
 product: gotify
 images: [gotify/server, ghcr.io/gotify/server]
+repository: https://github.com/gotify/server
 data:
   - {path: /app/data, note: 'database, images and plugins'}
 rules:

@@ -1,6 +1,7 @@
 product: grafana
 images: [grafana/grafana, grafana/grafana-oss, grafana/grafana-enterprise, bitnami/grafana]
 image-names: [grafana, grafana-oss]
+repository: https://github.com/grafana/grafana
 data:
   - {path: /var/lib/grafana, uid: 472, store: true, variable: GF_PATHS_DATA, note: group 0}
 rules:

@@ -1,5 +1,6 @@
 product: graylog
 images: [graylog/graylog, graylog/graylog-datanode, graylog2/graylog]
+repository: https://github.com/Graylog2/graylog2-server
 data:
   - {path: /usr/share/graylog/data}
 rules:

@@ -1,5 +1,6 @@
 product: growthbook
 images: [growthbook/growthbook]
+repository: https://github.com/growthbook/growthbook
 rules:
   - match: 'Back-end is running at http'
     role: ready

@@ -1,6 +1,7 @@
 product: haproxy
 images: [haproxy, haproxytech/haproxy-alpine, haproxytech/haproxy-ubuntu, tecnativa/docker-socket-proxy]
 image-names: [haproxy]
+repository: https://github.com/haproxy/haproxy
 data:
   - {path: /usr/local/etc/haproxy, read: true, note: 'uid 99 (haproxy), configuration only'}
 rules:

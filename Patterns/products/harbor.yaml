@@ -1,5 +1,6 @@
 product: harbor
 images: [goharbor/harbor-core, goharbor/harbor-portal, goharbor/harbor-db, goharbor/harbor-jobservice, goharbor/registry-photon, goharbor/nginx-photon, goharbor/prepare]
+repository: https://github.com/goharbor/harbor
 data:
   - {path: /data}
 rules:

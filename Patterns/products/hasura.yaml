@@ -1,5 +1,6 @@
 product: hasura
 images: [hasura/graphql-engine, hasura/graphql-data-connector]
+repository: https://github.com/hasura/graphql-engine
 rules:
   - match: 'starting API server'
     role: ready

@@ -1,5 +1,6 @@
 product: headscale
 images: [headscale/headscale, ghcr.io/juanfont/headscale]
+repository: https://github.com/juanfont/headscale
 data:
   - {path: /var/lib/headscale}
   - {path: /etc/headscale, read: true}

@@ -1,5 +1,6 @@
 product: healthchecks
 images: [healthchecks/healthchecks, lscr.io/linuxserver/healthchecks, linuxserver/healthchecks]
+repository: https://github.com/healthchecks/healthchecks
 data:
   - {path: /config, note: 'image of linuxserver; else DB_NAME names the SQLite file'}
 rules:

@@ -1,5 +1,6 @@
 product: hedgedoc
 images: [quay.io/hedgedoc/hedgedoc, lscr.io/linuxserver/hedgedoc, linuxserver/hedgedoc]
+repository: https://github.com/hedgedoc/hedgedoc
 data:
   - {path: /hedgedoc/public/uploads, written: true}
 rules:

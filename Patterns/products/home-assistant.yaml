@@ -1,5 +1,6 @@
 product: home-assistant
 images: [ghcr.io/home-assistant/home-assistant, homeassistant/home-assistant]
+repository: https://github.com/home-assistant/core
 data:
   - {path: /config}
 rules:

@@ -1,5 +1,6 @@
 product: homebridge
 images: [homebridge/homebridge, ghcr.io/homebridge/homebridge, oznu/homebridge]
+repository: https://github.com/homebridge/homebridge
 data:
   - {path: /homebridge}
 rules:

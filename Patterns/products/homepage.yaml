@@ -1,5 +1,6 @@
 product: homepage
 images: [ghcr.io/gethomepage/homepage]
+repository: https://github.com/gethomepage/homepage
 data:
   - {path: /app/config, uid: 0, note: 'PUID, root by default'}
 rules:

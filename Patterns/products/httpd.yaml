@@ -1,6 +1,7 @@
 product: httpd
 images: [httpd, bitnami/apache, ubuntu/apache2]
 image-names: [httpd]
+repository: https://github.com/docker-library/httpd
 data:
   - {path: /usr/local/apache2/htdocs, read: true, note: 'workers run as www-data, 33 in Debian and 82 in Alpine tags'}
 rules:

@@ -1,5 +1,6 @@
 product: icinga2
 images: [icinga/icinga2, jordan/icinga2]
+repository: https://github.com/Icinga/icinga2
 data:
   - {path: /data}
 rules:

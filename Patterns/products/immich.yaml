@@ -1,5 +1,6 @@
 product: immich
 images: [ghcr.io/immich-app/immich-server, ghcr.io/immich-app/immich-machine-learning, altran1502/immich-server]
+repository: https://github.com/immich-app/immich
 data:
   - {path: /data}
   - {path: /usr/src/app/upload, note: older releases}

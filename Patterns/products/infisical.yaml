@@ -1,5 +1,6 @@
 product: infisical
 images: [infisical/infisical]
+repository: https://github.com/Infisical/infisical
 rules:
   - match: 'Server listening at http'
     role: ready

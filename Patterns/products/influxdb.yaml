@@ -1,6 +1,7 @@
 product: influxdb
 images: [influxdb, quay.io/influxdb/influxdb3-core, bitnami/influxdb]
 image-names: [influxdb]
+repository: https://github.com/influxdata/influxdb
 data:
   - {path: /var/lib/influxdb2, uid: 1000, note: "2.x, with /etc/influxdb2 for the client's settings"}
   - {path: /var/lib/influxdb, note: 1.x}

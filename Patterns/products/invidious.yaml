@@ -1,5 +1,6 @@
 product: invidious
 images: [quay.io/invidious/invidious]
+repository: https://github.com/iv-org/invidious
 rules:
   - match: 'is ready to lead at http'
     role: ready

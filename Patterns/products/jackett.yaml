@@ -1,5 +1,6 @@
 product: jackett
 images: [lscr.io/linuxserver/jackett, linuxserver/jackett, ghcr.io/hotio/jackett]
+repository: https://github.com/Jackett/Jackett
 data:
   - {path: /config, note: 'uid: PUID'}
 rules:

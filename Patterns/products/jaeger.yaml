@@ -1,5 +1,6 @@
 product: jaeger
 images: [jaegertracing/all-in-one, jaegertracing/jaeger, jaegertracing/jaeger-collector, jaegertracing/jaeger-query]
+repository: https://github.com/jaegertracing/jaeger
 data:
   - {path: /badger, note: only with badger; memory is the default and is lost at a restart}
 rules:

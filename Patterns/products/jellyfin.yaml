@@ -1,5 +1,6 @@
 product: jellyfin
 images: [jellyfin/jellyfin, lscr.io/linuxserver/jellyfin, ghcr.io/jellyfin/jellyfin]
+repository: https://github.com/jellyfin/jellyfin
 data:
   - {path: /config, note: 'uid: user of the container'}
   - {path: /cache, note: 'uid: user of the container'}

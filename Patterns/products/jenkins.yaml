@@ -1,5 +1,6 @@
 product: jenkins
 images: [jenkins/jenkins]
+repository: https://github.com/jenkinsci/jenkins
 data:
   - {path: /var/jenkins_home, uid: 1000, written: true}
 rules:

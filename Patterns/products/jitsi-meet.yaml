@@ -1,5 +1,6 @@
 product: jitsi-meet
 images: [jitsi/web, jitsi/prosody, jitsi/jicofo, jitsi/jvb, jitsi/jibri, jitsi/jigasi]
+repository: https://github.com/jitsi/docker-jitsi-meet
 rules:
   - match: 'auth password must be set'
     class: setting-missing

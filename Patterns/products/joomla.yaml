@@ -1,5 +1,6 @@
 product: joomla
 images: [joomla]
+repository: https://github.com/joomla-docker/docker-joomla
 data:
   - {path: /var/www/html}
 rules:

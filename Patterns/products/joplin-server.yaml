@@ -1,5 +1,6 @@
 product: joplin-server
 images: [joplin/server]
+repository: https://github.com/laurent22/joplin
 rules:
   - match: 'Invalid origin: '
     class: refused-by-policy

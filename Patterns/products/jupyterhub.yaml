@@ -1,5 +1,6 @@
 product: jupyterhub
 images: [jupyterhub/jupyterhub, quay.io/jupyterhub/jupyterhub, quay.io/jupyterhub/k8s-hub]
+repository: https://github.com/jupyterhub/jupyterhub
 data:
   - {path: /srv/jupyterhub, note: 'cookie secret and SQLite database, unless configured otherwise'}
 rules:

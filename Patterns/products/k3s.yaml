@@ -1,5 +1,6 @@
 product: k3s
 images: [rancher/k3s, ghcr.io/k3s-io/k3s]
+repository: https://github.com/k3s-io/k3s
 data:
   - {path: /var/lib/rancher/k3s}
 rules:

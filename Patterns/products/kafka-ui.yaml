@@ -1,5 +1,6 @@
 product: kafka-ui
 images: [provectuslabs/kafka-ui, ghcr.io/kafbat/kafka-ui, kafbat/kafka-ui]
+repository: https://github.com/kafbat/kafka-ui
 rules:
   - match: 'Started KafkaUiApplication in'
     role: ready

@@ -1,6 +1,7 @@
 product: kafka
 images: [apache/kafka, apache/kafka-native, confluentinc/cp-kafka, confluentinc/confluent-local, confluentinc/cp-server, bitnami/kafka, bitnamilegacy/kafka, wurstmeister/kafka, debezium/kafka]
 image-names: [kafka, cp-kafka, cp-server]
+repository: https://github.com/apache/kafka
 data:
   - {path: /var/lib/kafka/data, uid: 1000, note: 'where a volume is usually mounted, and KAFKA_LOG_DIRS points'}
   - {path: /bitnami/kafka, uid: 1001, of: bitnami, store: true}

@@ -1,5 +1,6 @@
 product: karakeep
 images: [ghcr.io/karakeep-app/karakeep, ghcr.io/hoarder-app/hoarder]
+repository: https://github.com/karakeep-app/karakeep
 data:
   - {path: /data}
 rules:

@@ -1,5 +1,6 @@
 product: kestra
 images: [kestra/kestra]
+repository: https://github.com/kestra-io/kestra
 data:
   - {path: /app/storage}
 rules:

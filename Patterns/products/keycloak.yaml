@@ -1,6 +1,7 @@
 product: keycloak
 images: [quay.io/keycloak/keycloak, keycloak/keycloak, bitnami/keycloak, bitnamilegacy/keycloak, jboss/keycloak]
 image-names: [keycloak]
+repository: https://github.com/keycloak/keycloak
 data:
   - {path: /opt/keycloak/data, note: only with the file database of start-dev}
 rules:

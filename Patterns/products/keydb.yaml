@@ -1,5 +1,6 @@
 product: keydb
 images: [eqalpha/keydb, snapchat/keydb]
+repository: https://github.com/Snapchat/KeyDB
 data:
   - {path: /data}
 rules:

@@ -1,5 +1,6 @@
 product: kibana
 images: [kibana, docker.elastic.co/kibana/kibana, bitnami/kibana]
+repository: https://github.com/elastic/kibana
 data:
   - {path: /usr/share/kibana/data, note: holds only an id and a few keys}
 rules:

@@ -1,5 +1,6 @@
 product: kimai
 images: [kimai/kimai2]
+repository: https://github.com/kimai/kimai
 data:
   - {path: /opt/kimai/var/data}
   - {path: /opt/kimai/var/plugins}

@@ -1,5 +1,6 @@
 product: komga
 images: [gotson/komga, ghcr.io/gotson/komga]
+repository: https://github.com/gotson/komga
 data:
   - {path: /config}
 rules:

@@ -1,5 +1,6 @@
 product: kong
 images: [kong, kong/kong-gateway, kong/kong]
+repository: https://github.com/Kong/kong
 rules:
   - match: 'Database needs bootstrapping or is older than Kong'
     class: database-not-prepared

@@ -1,5 +1,6 @@
 product: langflow
 images: [langflowai/langflow]
+repository: https://github.com/langflow-ai/langflow
 rules:
   - match: "alembic.util.exc.CommandError: Can't locate revision identified by '{revision}'"
     class: data-version

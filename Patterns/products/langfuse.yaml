@@ -1,5 +1,6 @@
 product: langfuse
 images: [langfuse/langfuse, langfuse/langfuse-worker, ghcr.io/langfuse/langfuse, docker.io/langfuse/langfuse]
+repository: https://github.com/langfuse/langfuse
 rules:
   - role: ready
     match:

@@ -1,5 +1,6 @@
 product: lemmy
 images: [dessalines/lemmy]
+repository: https://github.com/LemmyNet/lemmy
 data:
   - {path: /mnt, note: 'volume of the pictrs container'}
 rules:

@@ -1,5 +1,6 @@
 product: librechat
 images: [ghcr.io/danny-avila/librechat, ghcr.io/danny-avila/librechat-dev, librechat/librechat]
+repository: https://github.com/danny-avila/LibreChat
 data:
   - {path: /app/client/public/images, note: 'pictures of the users'}
   - {path: /app/api/logs}

@@ -1,5 +1,6 @@
 product: librenms
 images: [librenms/librenms]
+repository: https://github.com/librenms/docker
 data:
   - {path: /data, note: 'PUID'}
 rules:

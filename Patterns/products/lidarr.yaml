@@ -1,5 +1,6 @@
 product: lidarr
 images: [lscr.io/linuxserver/lidarr, linuxserver/lidarr, ghcr.io/hotio/lidarr]
+repository: https://github.com/Lidarr/Lidarr
 data:
   - {path: /config, note: 'uid: PUID'}
 rules:

@@ -1,5 +1,6 @@
 product: linkwarden
 images: [ghcr.io/linkwarden/linkwarden]
+repository: https://github.com/linkwarden/linkwarden
 data:
   - {path: /data/data}
 rules:

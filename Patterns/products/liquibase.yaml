@@ -1,5 +1,6 @@
 product: liquibase
 images: [liquibase/liquibase]
+repository: https://github.com/liquibase/liquibase
 rules:
   - role: ready
     match:

@@ -1,5 +1,6 @@
 product: listmonk
 images: [listmonk/listmonk]
+repository: https://github.com/knadh/listmonk
 data:
   - {path: /listmonk/uploads, note: 'uploaded media'}
 rules:

@@ -1,5 +1,6 @@
 product: litellm
 images: [ghcr.io/berriai/litellm, ghcr.io/berriai/litellm-database, litellm/litellm]
+repository: https://github.com/BerriAI/litellm
 rules:
   - match: "P1001: Can't reach database server at"
     class: connection-refused

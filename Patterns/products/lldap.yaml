@@ -1,5 +1,6 @@
 product: lldap
 images: [lldap/lldap, ghcr.io/lldap/lldap]
+repository: https://github.com/lldap/lldap
 data:
   - {path: /data}
 rules:

@@ -1,5 +1,6 @@
 product: lobe-chat
 images: [lobehub/lobe-chat, lobehub/lobe-chat-database, lobehub/lobehub]
+repository: https://github.com/lobehub/lobe-chat
 rules:
   - match: 'Database migrate failed due to `pgvector` extension not found.'
     class: module-missing

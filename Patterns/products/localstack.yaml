@@ -1,5 +1,6 @@
 product: localstack
 images: [localstack/localstack, localstack/localstack-pro]
+repository: https://github.com/localstack/localstack
 data:
   - {path: /var/lib/localstack}
 rules:

@@ -1,5 +1,6 @@
 product: logstash
 images: [logstash, docker.elastic.co/logstash/logstash, opensearchproject/logstash-oss-with-opensearch-output-plugin, bitnami/logstash]
+repository: https://github.com/elastic/logstash
 data:
   - {path: /usr/share/logstash/data, note: persistent queue}
   - {path: /usr/share/logstash/pipeline, read: true, note: 'pipelines, read-only is fine'}

@@ -1,6 +1,7 @@
 product: loki
 images: [grafana/loki]
 image-names: [loki]
+repository: https://github.com/grafana/loki
 data:
   - {path: /loki, uid: 10001, store: true}
 rules:

@@ -1,5 +1,6 @@
 product: mailcow
 images: [mailcow/, ghcr.io/mailcow/]
+repository: https://github.com/mailcow/mailcow-dockerized
 rules:
   - match: 'Cannot match your IP {ip} against hostname {host} (DNS returned {other})'
     class: name-not-resolved

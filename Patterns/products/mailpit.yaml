@@ -1,5 +1,6 @@
 product: mailpit
 images: [axllent/mailpit, ghcr.io/axllent/mailpit]
+repository: https://github.com/axllent/mailpit
 data:
   - {path: /data, note: 'only with MP_DATABASE'}
 rules:

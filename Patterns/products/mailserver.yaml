@@ -1,5 +1,6 @@
 product: mailserver
 images: [mailserver/docker-mailserver, ghcr.io/docker-mailserver/docker-mailserver]
+repository: https://github.com/docker-mailserver/docker-mailserver
 data:
   - {path: /var/mail}
   - {path: /var/mail-state}

@@ -1,5 +1,6 @@
 product: manticore
 images: [manticoresearch/manticore]
+repository: https://github.com/manticoresoftware/manticoresearch
 data:
   - {path: /var/lib/manticore}
 rules:

@@ -1,6 +1,7 @@
 product: mariadb
 images: [mariadb, linuxserver/mariadb, lscr.io/linuxserver/mariadb, bitnami/mariadb, bitnamilegacy/mariadb, mariadb/server, yobasystems/alpine-mariadb]
 image-names: [mariadb]
+repository: https://github.com/MariaDB/mariadb-docker
 data:
   - {path: /var/lib/mysql, uid: mysql, store: true, volume: true, option: [--datadir]}
   - {path: /config, uid: 911, of: linuxserver, store: true}

@@ -1,5 +1,6 @@
 product: mastodon
 images: [ghcr.io/mastodon/mastodon, tootsuite/mastodon, ghcr.io/mastodon/mastodon-streaming]
+repository: https://github.com/mastodon/mastodon
 data:
   - {path: /mastodon/public/system, written: true}
 rules:

@@ -1,5 +1,6 @@
 product: matomo
 images: [matomo]
+repository: https://github.com/matomo-org/matomo
 data:
   - {path: /var/www/html}
 rules:

@@ -1,5 +1,6 @@
 product: mattermost
 images: [mattermost/mattermost-team-edition, mattermost/mattermost-enterprise-edition]
+repository: https://github.com/mattermost/mattermost
 data:
   - {path: /mattermost/config, uid: 2000}
   - {path: /mattermost/data, uid: 2000, written: true}

@@ -1,5 +1,6 @@
 product: mautic
 images: [mautic/mautic]
+repository: https://github.com/mautic/docker-mautic
 data:
   - {path: /var/www/html/config}
   - {path: /var/www/html/var/logs}

@@ -1,5 +1,6 @@
 product: mealie
 images: [ghcr.io/mealie-recipes/mealie, hkotel/mealie]
+repository: https://github.com/mealie-recipes/mealie
 data:
   - {path: /app/data, note: PUID}
 rules:

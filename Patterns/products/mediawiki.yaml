@@ -1,5 +1,6 @@
 product: mediawiki
 images: [mediawiki]
+repository: https://github.com/wikimedia/mediawiki-docker
 data:
   - {path: /var/www/html/images, written: true}
 rules:

@@ -1,5 +1,6 @@
 product: meilisearch
 images: [getmeili/meilisearch]
+repository: https://github.com/meilisearch/meilisearch
 data:
   - {path: /meili_data}
 rules:

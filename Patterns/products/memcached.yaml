@@ -1,6 +1,7 @@
 product: memcached
 images: [memcached, bitnami/memcached]
 image-names: [memcached]
+repository: https://github.com/memcached/memcached
 rules:
   - match: 'failed to listen on TCP port {port}: Address already in use'
     class: port-taken

@@ -1,5 +1,6 @@
 product: memos
 images: [neosmemo/memos, ghcr.io/usememos/memos]
+repository: https://github.com/usememos/memos
 data:
   - {path: /var/opt/memos, uid: 10001}
 rules:

@@ -1,5 +1,6 @@
 product: metabase
 images: [metabase/metabase]
+repository: https://github.com/metabase/metabase
 rules:
   - match: 'Metabase Initialization COMPLETE'
     role: ready

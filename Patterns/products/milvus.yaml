@@ -1,5 +1,6 @@
 product: milvus
 images: [milvusdb/milvus]
+repository: https://github.com/milvus-io/milvus
 data:
   - {path: /var/lib/milvus, note: with the volumes of etcd and minio; keep all three together}
 rules:

@@ -1,5 +1,6 @@
 product: minecraft
 images: [itzg/minecraft-server]
+repository: https://github.com/itzg/docker-minecraft-server
 data:
   - {path: /data, note: 'uid: 1000 (UID)'}
 rules:

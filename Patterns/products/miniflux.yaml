@@ -1,5 +1,6 @@
 product: miniflux
 images: [miniflux/miniflux, ghcr.io/miniflux/miniflux]
+repository: https://github.com/miniflux/v2
 rules:
   - match: 'Starting HTTP server'
     role: ready

@@ -1,6 +1,7 @@
 product: minio
 images: [minio/minio, quay.io/minio/minio, bitnami/minio, bitnamilegacy/minio]
 image-names: [minio]
+repository: https://github.com/minio/minio
 data:
   - {path: /data, note: 'as given in command: server /data'}
   - {path: /bitnami/minio/data, of: bitnami}

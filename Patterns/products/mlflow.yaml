@@ -1,5 +1,6 @@
 product: mlflow
 images: [ghcr.io/mlflow/mlflow, burakince/mlflow, bitnami/mlflow, bitnamilegacy/mlflow]
+repository: https://github.com/mlflow/mlflow
 rules:
   - role: ready
     match:

@@ -1,5 +1,6 @@
 product: mongo-express
 images: [mongo-express]
+repository: https://github.com/mongo-express/mongo-express
 rules:
   - match: 'Mongo Express server listening at'
     role: ready

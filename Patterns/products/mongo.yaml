@@ -1,6 +1,7 @@
 product: mongo
 images: [mongo, mongodb/mongodb-community-server, mongodb/mongodb-atlas-local, bitnami/mongodb, bitnamilegacy/mongodb, percona/percona-server-mongodb]
 image-names: [mongo, mongodb]
+repository: https://github.com/docker-library/mongo
 data:
   - {path: /data/db, uid: mongodb, store: true, volume: true, option: [--dbpath]}
   - {path: /data/configdb, uid: mongodb, note: 'only used by config servers, but an anonymous volume is made for it'}

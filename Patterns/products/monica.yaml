@@ -1,5 +1,6 @@
 product: monica
 images: [monica, ghcr.io/monicahq/monica-next]
+repository: https://github.com/monicahq/docker
 data:
   - {path: /var/www/html/storage, written: true}
 rules:

@@ -1,6 +1,7 @@
 product: mosquitto
 images: [eclipse-mosquitto]
 image-names: [eclipse-mosquitto]
+repository: https://github.com/eclipse-mosquitto/mosquitto
 data:
   - {path: /mosquitto/data, uid: 1883, store: true, volume: true}
   - {path: /mosquitto/log, uid: 1883}

@@ -1,6 +1,7 @@
 product: mysql
 images: [mysql, mysql/mysql-server, container-registry.oracle.com/mysql/community-server, percona, percona/percona-server, bitnami/mysql, bitnamilegacy/mysql]
 image-names: [mysql, mysql-server, percona]
+repository: https://github.com/docker-library/mysql
 data:
   - {path: /var/lib/mysql, uid: mysql, store: true, volume: true, option: [--datadir]}
   - {path: /bitnami/mysql/data, uid: 1001, of: bitnami, store: true}

@@ -1,5 +1,6 @@
 product: n8n
 images: [n8nio/n8n, docker.n8n.io/n8nio/n8n]
+repository: https://github.com/n8n-io/n8n
 data:
   - {path: /home/node/.n8n, written: true}
 rules:

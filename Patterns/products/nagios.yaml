@@ -1,5 +1,6 @@
 product: nagios
 images: [jasonrivers/nagios, manios/nagios, tronyx/nagios]
+repository: https://github.com/NagiosEnterprises/nagioscore
 rules:
   - match: 'Successfully launched command file worker with pid'
     role: ready

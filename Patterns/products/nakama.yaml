@@ -1,5 +1,6 @@
 product: nakama
 images: [heroiclabs/nakama, registry.heroiclabs.com/heroiclabs/nakama]
+repository: https://github.com/heroiclabs/nakama
 data:
   - {path: /nakama/data}
 rules:

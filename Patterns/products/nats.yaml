@@ -1,6 +1,7 @@
 product: nats
 images: [nats, nats-streaming, bitnami/nats, natsio/nats-server]
 image-names: [nats]
+repository: https://github.com/nats-io/nats-server
 data:
   - {path: /data, note: only with -sd /data; the official image runs as root and stores in /tmp/nats without it}
 rules:

@@ -1,5 +1,6 @@
 product: navidrome
 images: [deluan/navidrome, ghcr.io/navidrome/navidrome]
+repository: https://github.com/navidrome/navidrome
 data:
   - {path: /data, note: 'the user: of the service'}
   - {path: /music, read: true}

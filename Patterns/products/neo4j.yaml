@@ -1,6 +1,7 @@
 product: neo4j
 images: [neo4j, bitnami/neo4j]
 image-names: [neo4j]
+repository: https://github.com/neo4j/neo4j
 data:
   - {path: /data, uid: 7474, store: true, volume: true}
   - {path: /logs, uid: 7474}

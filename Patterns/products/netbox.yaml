@@ -1,5 +1,6 @@
 product: netbox
 images: [netboxcommunity/netbox]
+repository: https://github.com/netbox-community/netbox-docker
 data:
   - {path: /opt/netbox/netbox/media, written: true}
 rules:

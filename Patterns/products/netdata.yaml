@@ -1,5 +1,6 @@
 product: netdata
 images: [netdata/netdata, ghcr.io/netdata/netdata]
+repository: https://github.com/netdata/netdata
 data:
   - {path: /var/lib/netdata}
   - {path: /var/cache/netdata}

@@ -1,5 +1,6 @@
 product: nextcloud
 images: [nextcloud, lscr.io/linuxserver/nextcloud, linuxserver/nextcloud]
+repository: https://github.com/nextcloud/server
 data:
   - {path: /var/www/html, uid: www-data, note: 'uid: 33 (Debian) or 82 (Alpine)'}
   - {path: /var/www/html/data, written: true}

@@ -1,5 +1,6 @@
 product: nexus
 images: [sonatype/nexus3]
+repository: https://github.com/sonatype/docker-nexus3
 data:
   - {path: /nexus-data, uid: 200, written: true}
 rules:

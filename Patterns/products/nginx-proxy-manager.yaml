@@ -1,5 +1,6 @@
 product: nginx-proxy-manager
 images: [jc21/nginx-proxy-manager, jlesage/nginx-proxy-manager, zoeyvid/npmplus]
+repository: https://github.com/NginxProxyManager/nginx-proxy-manager
 data:
   - {path: /data, note: uid from PUID}
   - {path: /etc/letsencrypt, note: certificates}

@@ -1,5 +1,6 @@
 product: nginx-unit
 images: [unit, nginx/unit]
+repository: https://github.com/nginx/unit
 data:
   - {path: /var/lib/unit, note: 'the configuration in use'}
 rules:

@@ -1,6 +1,7 @@
 product: nginx
 images: [nginx, nginxinc/nginx-unprivileged, bitnami/nginx, openresty/openresty, linuxserver/nginx, linuxserver/swag, jwilder/nginx-proxy, nginxproxy/nginx-proxy]
 image-names: [nginx]
+repository: https://github.com/nginx/nginx
 data:
   - {path: /usr/share/nginx/html, read: true, note: workers run as uid 101}
   - {path: /etc/nginx/conf.d, read: true, note: configuration}

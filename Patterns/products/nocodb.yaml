@@ -1,5 +1,6 @@
 product: nocodb
 images: [nocodb/nocodb]
+repository: https://github.com/nocodb/nocodb
 data:
   - {path: /usr/app/data, note: 'SQLite database, where NC_DB is not set, and attachments'}
 rules:

@@ -1,5 +1,6 @@
 product: node-red
 images: [nodered/node-red]
+repository: https://github.com/node-red/node-red
 data:
   - {path: /data, uid: 1000, written: true}
 rules:

@@ -1,5 +1,6 @@
 product: ntfy
 images: [binwiederhier/ntfy]
+repository: https://github.com/binwiederhier/ntfy
 data:
   - {path: /var/cache/ntfy, note: 'messages and attachments'}
   - {path: /var/lib/ntfy, note: 'users'}

@@ -1,5 +1,6 @@
 product: oauth2-proxy
 images: [quay.io/oauth2-proxy/oauth2-proxy, bitnami/oauth2-proxy]
+repository: https://github.com/oauth2-proxy/oauth2-proxy
 rules:
   - match: 'OAuthProxy configured for'
     role: ready

@@ -1,5 +1,6 @@
 product: odoo
 images: [odoo, bitnami/odoo, bitnamilegacy/odoo]
+repository: https://github.com/odoo/odoo
 data:
   - {path: /var/lib/odoo, uid: odoo, written: true, note: uid 100 in newer tags; files and sessions}
   - {path: /etc/odoo, read: true}

@@ -1,6 +1,7 @@
 product: ollama
 images: [ollama/ollama]
 image-names: [ollama]
+repository: https://github.com/ollama/ollama
 data:
   - {path: /root/.ollama}
 rules:

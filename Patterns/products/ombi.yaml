@@ -1,5 +1,6 @@
 product: ombi
 images: [lscr.io/linuxserver/ombi, linuxserver/ombi, ghcr.io/hotio/ombi]
+repository: https://github.com/Ombi-app/Ombi
 data:
   - {path: /config, note: 'uid: PUID'}
 rules:

@@ -1,5 +1,6 @@
 product: onlyoffice
 images: [onlyoffice/documentserver, onlyoffice/documentserver-ee, onlyoffice/documentserver-de]
+repository: https://github.com/ONLYOFFICE/Docker-DocumentServer
 data:
   - {path: /var/www/onlyoffice/Data, note: 'certificates'}
   - {path: /var/lib/onlyoffice}

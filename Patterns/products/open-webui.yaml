@@ -1,5 +1,6 @@
 product: open-webui
 images: [ghcr.io/open-webui/open-webui]
+repository: https://github.com/open-webui/open-webui
 data:
   - {path: /app/backend/data}
 rules:

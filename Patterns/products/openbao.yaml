@@ -1,5 +1,6 @@
 product: openbao
 images: [openbao/openbao, quay.io/openbao/openbao, ghcr.io/openbao/openbao]
+repository: https://github.com/openbao/openbao
 data:
   - {path: /openbao/file, uid: 100}
 rules:

@@ -1,5 +1,6 @@
 product: openfga
 images: [openfga/openfga]
+repository: https://github.com/openfga/openfga
 rules:
   - match: 'starting HTTP server on'
     role: ready

@@ -1,5 +1,6 @@
 product: openhab
 images: [openhab/openhab]
+repository: https://github.com/openhab/openhab-docker
 data:
   - {path: /openhab/conf, note: 'uid: USER_ID'}
   - {path: /openhab/userdata, note: 'uid: USER_ID'}

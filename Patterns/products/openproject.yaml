@@ -1,5 +1,6 @@
 product: openproject
 images: [openproject/openproject, openproject/community]
+repository: https://github.com/opf/openproject
 data:
   - {path: /var/openproject/assets}
   - {path: /var/openproject/pgdata, note: 'only in the all-in-one image'}

@@ -1,5 +1,6 @@
 product: opensearch-dashboards
 images: [opensearchproject/opensearch-dashboards, bitnami/opensearch-dashboards]
+repository: https://github.com/opensearch-project/OpenSearch-Dashboards
 data:
   - {path: /usr/share/opensearch-dashboards/config, read: true, note: configuration only; dashboards are stored in OpenSearch}
 rules:

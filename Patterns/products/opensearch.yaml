@@ -1,6 +1,7 @@
 product: opensearch
 images: [opensearchproject/opensearch, bitnami/opensearch, public.ecr.aws/opensearchproject/opensearch]
 image-names: [opensearch]
+repository: https://github.com/opensearch-project/OpenSearch
 data:
   - {path: /usr/share/opensearch/data, uid: 1000, store: true}
 rules:

@@ -1,5 +1,6 @@
 product: oracle-free
 images: [gvenzl/oracle-free, gvenzl/oracle-xe, container-registry.oracle.com/database/free, container-registry.oracle.com/database/express]
+repository: https://github.com/gvenzl/oci-oracle-free
 data:
   - {path: /opt/oracle/oradata}
 rules:

@@ -1,5 +1,6 @@
 product: otel-collector
 images: [otel/opentelemetry-collector, otel/opentelemetry-collector-contrib, ghcr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-contrib]
+repository: https://github.com/open-telemetry/opentelemetry-collector
 rules:
   - match: "'{section}' has invalid keys: {keys}"
     class: setting-invalid

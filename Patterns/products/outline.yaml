@@ -1,5 +1,6 @@
 product: outline
 images: [outlinewiki/outline, docker.getoutline.com/outlinewiki/outline]
+repository: https://github.com/outline/outline
 data:
   - {path: /var/lib/outline/data}
 rules:

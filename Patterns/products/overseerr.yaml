@@ -1,5 +1,6 @@
 product: overseerr
 images: [sctx/overseerr, fallenbagel/jellyseerr, ghcr.io/fallenbagel/jellyseerr, lscr.io/linuxserver/overseerr, linuxserver/overseerr, ghcr.io/seerr-team/seerr]
+repository: https://github.com/sct/overseerr
 data:
   - {path: /app/config}
 rules:

@@ -1,5 +1,6 @@
 product: owncloud
 images: [owncloud/server, owncloud]
+repository: https://github.com/owncloud/core
 data:
   - {path: /mnt/data, uid: 33}
 rules:

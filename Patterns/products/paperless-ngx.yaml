@@ -1,5 +1,6 @@
 product: paperless-ngx
 images: [ghcr.io/paperless-ngx/paperless-ngx, paperlessngx/paperless-ngx]
+repository: https://github.com/paperless-ngx/paperless-ngx
 data:
   - {path: /usr/src/paperless/data, written: true, note: 'uid: 1000 or USERMAP_UID'}
   - {path: /usr/src/paperless/media, written: true, note: 'uid: 1000 or USERMAP_UID'}

@@ -1,5 +1,6 @@
 product: parse-server
 images: [parseplatform/parse-server, bitnami/parse]
+repository: https://github.com/parse-community/parse-server
 rules:
   - match: 'parse-server running on'
     role: ready

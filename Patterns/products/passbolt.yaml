@@ -1,5 +1,6 @@
 product: passbolt
 images: [passbolt/passbolt]
+repository: https://github.com/passbolt/passbolt_api
 data:
   - {path: /etc/passbolt/gpg, note: 'the key of the server, back it up'}
   - {path: /etc/passbolt/jwt}

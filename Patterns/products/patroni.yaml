@@ -1,5 +1,6 @@
 product: patroni
 images: [ghcr.io/zalando/spilo-17, ghcr.io/zalando/spilo-16, ghcr.io/zalando/spilo-15, registry.opensource.zalan.do/acid/spilo, patroni]
+repository: https://github.com/patroni/patroni
 rules:
   - match: 'no action. I am'
     role: ready

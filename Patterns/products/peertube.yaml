@@ -1,5 +1,6 @@
 product: peertube
 images: [chocobozzz/peertube, ghcr.io/chocobozzz/peertube]
+repository: https://github.com/Chocobozzz/PeerTube
 data:
   - {path: /data, uid: 999}
   - {path: /config, uid: 999}

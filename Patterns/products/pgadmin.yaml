@@ -1,5 +1,6 @@
 product: pgadmin
 images: [dpage/pgadmin4]
+repository: https://github.com/pgadmin-org/pgadmin4
 data:
   - {path: /var/lib/pgadmin}
 rules:

@@ -1,5 +1,6 @@
 product: pgbouncer
 images: [edoburu/pgbouncer, bitnami/pgbouncer, pgbouncer/pgbouncer, brainsam/pgbouncer]
+repository: https://github.com/pgbouncer/pgbouncer
 data:
   - {path: /etc/pgbouncer, read: true, note: configuration only}
 rules:

@@ -1,5 +1,6 @@
 product: pgvector
 images: [pgvector/pgvector, ankane/pgvector]
+repository: https://github.com/pgvector/pgvector
 rules:
   - match: 'type "vector" does not exist'
     class: database-not-prepared

@@ -1,5 +1,6 @@
 product: photoprism
 images: [photoprism/photoprism]
+repository: https://github.com/photoprism/photoprism
 data:
   - {path: /photoprism/storage}
   - {path: /photoprism/originals, read: true}

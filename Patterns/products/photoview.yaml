@@ -1,5 +1,6 @@
 product: photoview
 images: [photoview/photoview, viktorstrate/photoview]
+repository: https://github.com/photoview/photoview
 data:
   - {path: /home/photoview/media-cache}
 rules:

@@ -1,5 +1,6 @@
 product: phpmyadmin
 images: [phpmyadmin, phpmyadmin/phpmyadmin]
+repository: https://github.com/phpmyadmin/phpmyadmin
 rules:
   - match: 'mysqli::real_connect(): (HY000/2002)'
     class: connection-refused

@@ -1,5 +1,6 @@
 product: pihole
 images: [pihole/pihole]
+repository: https://github.com/pi-hole/docker-pi-hole
 data:
   - {path: /etc/pihole, uid: 1000}
 rules:

@@ -1,5 +1,6 @@
 product: plane
 images: [makeplane/plane-backend, makeplane/plane-aio-community, artifacts.plane.so/makeplane]
+repository: https://github.com/makeplane/plane
 rules:
   - match: 'Database unavailable, waititng 1 second...'
     class: connection-refused

@@ -1,5 +1,6 @@
 product: plausible
 images: [ghcr.io/plausible/community-edition, plausible/analytics]
+repository: https://github.com/plausible/analytics
 rules:
   - match: 'Running PlausibleWeb.Endpoint with'
     role: ready

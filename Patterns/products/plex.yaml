@@ -1,5 +1,6 @@
 product: plex
 images: [plexinc/pms-docker, lscr.io/linuxserver/plex, linuxserver/plex]
+repository: https://github.com/plexinc/pms-docker
 data:
   - {path: /config, note: 'uid: 1000 or PLEX_UID'}
 rules:

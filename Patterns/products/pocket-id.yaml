@@ -1,5 +1,6 @@
 product: pocket-id
 images: [ghcr.io/pocket-id/pocket-id, pocketid/pocket-id, stonith404/pocket-id]
+repository: https://github.com/pocket-id/pocket-id
 data:
   - {path: /app/data, note: 'PUID and PGID change the owner'}
 rules:

@@ -1,5 +1,6 @@
 product: pocketbase
 images: [ghcr.io/muchobien/pocketbase, muchobien/pocketbase, spectado/pocketbase, adrianmusante/pocketbase, elestio/pocketbase]
+repository: https://github.com/pocketbase/pocketbase
 data:
   - {path: /pb_data, note: 'the path depends on the image'}
 rules:

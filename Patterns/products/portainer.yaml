@@ -1,5 +1,6 @@
 product: portainer
 images: [portainer/portainer-ce, portainer/portainer-ee, portainer/agent, portainer/portainer]
+repository: https://github.com/portainer/portainer
 data:
   - {path: /data}
 rules:

@@ -1,6 +1,7 @@
 product: postgres
 images: [postgres, postgis/postgis, timescale/timescaledb, timescale/timescaledb-ha, pgvector/pgvector, ankane/pgvector, bitnami/postgresql, bitnamilegacy/postgresql, supabase/postgres, tensorchord/pgvecto-rs]
 image-names: [postgres, postgresql, postgis, pgvector, timescaledb]
+repository: https://github.com/docker-library/postgres
 data:
   - {path: /var/lib/postgresql/data, uid: postgres, store: true, volume: true, variable: PGDATA, note: up to 17}
   - {path: /var/lib/postgresql, uid: postgres, note: '18 and later; data in {major}/docker below it'}

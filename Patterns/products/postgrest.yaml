@@ -1,5 +1,6 @@
 product: postgrest
 images: [postgrest/postgrest, supabase/postgrest]
+repository: https://github.com/PostgREST/postgrest
 rules:
   - role: ready
     match:

@@ -1,5 +1,6 @@
 product: posthog
 images: [posthog/posthog]
+repository: https://github.com/PostHog/posthog
 rules:
   - match: 'You are using the default SECRET_KEY in a production environment!'
     class: setting-missing

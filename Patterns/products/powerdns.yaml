@@ -1,5 +1,6 @@
 product: powerdns
 images: [powerdns/pdns-auth-master, powerdns/pdns-auth-49, powerdns/pdns-auth-50, powerdns/pdns-auth-48, powerdns/pdns-auth-47, pschiffe/pdns-mysql, pschiffe/pdns-pgsql, psitrax/powerdns]
+repository: https://github.com/PowerDNS/pdns
 rules:
   - match: 'Done launching threads, ready to distribute questions'
     role: ready

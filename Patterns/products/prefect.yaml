@@ -1,5 +1,6 @@
 product: prefect
 images: [prefecthq/prefect, prefecthq/prefect-client]
+repository: https://github.com/PrefectHQ/prefect
 data:
   - {path: /root/.prefect}
 rules:

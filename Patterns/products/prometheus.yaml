@@ -1,6 +1,7 @@
 product: prometheus
 images: [prom/prometheus, quay.io/prometheus/prometheus, bitnami/prometheus]
 image-names: [prometheus]
+repository: https://github.com/prometheus/prometheus
 data:
   - {path: /prometheus, uid: 65534, store: true, volume: true, option: [--storage.tsdb.path]}
 rules:

@@ -1,5 +1,6 @@
 product: promtail
 images: [grafana/promtail]
+repository: https://github.com/grafana/loki
 data:
   - {path: /tmp/positions.yaml, note: 'keep it on a volume, else all logs are read again'}
 rules:

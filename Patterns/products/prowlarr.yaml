@@ -1,5 +1,6 @@
 product: prowlarr
 images: [lscr.io/linuxserver/prowlarr, linuxserver/prowlarr, ghcr.io/hotio/prowlarr]
+repository: https://github.com/Prowlarr/Prowlarr
 data:
   - {path: /config, note: 'uid: PUID'}
 rules:

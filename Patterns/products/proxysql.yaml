@@ -1,5 +1,6 @@
 product: proxysql
 images: [proxysql/proxysql, severalnines/proxysql]
+repository: https://github.com/sysown/proxysql
 data:
   - {path: /var/lib/proxysql, note: 'settings changed at run time; they count more than the file after the first start'}
 rules:

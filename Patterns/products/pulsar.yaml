@@ -1,5 +1,6 @@
 product: pulsar
 images: [apachepulsar/pulsar, apachepulsar/pulsar-all]
+repository: https://github.com/apache/pulsar
 data:
   - {path: /pulsar/data}
 rules:

@@ -1,5 +1,6 @@
 product: qbittorrent
 images: [lscr.io/linuxserver/qbittorrent, linuxserver/qbittorrent, qbittorrentofficial/qbittorrent-nox]
+repository: https://github.com/qbittorrent/qBittorrent
 data:
   - {path: /config, note: 'uid: PUID'}
   - {path: /downloads, note: 'uid: PUID'}

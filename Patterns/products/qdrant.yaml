@@ -1,6 +1,7 @@
 product: qdrant
 images: [qdrant/qdrant]
 image-names: [qdrant]
+repository: https://github.com/qdrant/qdrant
 data:
   - {path: /qdrant/storage, store: true, note: 1000 in unprivileged tags}
 rules:

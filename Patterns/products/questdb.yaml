@@ -1,5 +1,6 @@
 product: questdb
 images: [questdb/questdb]
+repository: https://github.com/questdb/questdb
 data:
   - {path: /var/lib/questdb}
 rules:

@@ -1,6 +1,7 @@
 product: rabbitmq
 images: [rabbitmq, bitnami/rabbitmq, bitnamilegacy/rabbitmq]
 image-names: [rabbitmq]
+repository: https://github.com/rabbitmq/rabbitmq-server
 data:
   - {path: /var/lib/rabbitmq, uid: rabbitmq, store: true, volume: true, note: the folder name contains the host name}
   - {path: /bitnami/rabbitmq/mnesia, uid: 1001, of: bitnami, store: true}

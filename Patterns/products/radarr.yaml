@@ -1,5 +1,6 @@
 product: radarr
 images: [lscr.io/linuxserver/radarr, linuxserver/radarr, ghcr.io/hotio/radarr]
+repository: https://github.com/Radarr/Radarr
 data:
   - {path: /config, note: 'uid: PUID'}
 rules:

@@ -1,5 +1,6 @@
 product: rclone
 images: [rclone/rclone]
+repository: https://github.com/rclone/rclone
 data:
   - {path: /config/rclone}
   - {path: /data, read: true}

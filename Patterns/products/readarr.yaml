@@ -1,5 +1,6 @@
 product: readarr
 images: [lscr.io/linuxserver/readarr, linuxserver/readarr, ghcr.io/hotio/readarr]
+repository: https://github.com/Readarr/Readarr
 data:
   - {path: /config, note: 'uid: PUID'}
 rules:

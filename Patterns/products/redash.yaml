@@ -1,5 +1,6 @@
 product: redash
 images: [redash/redash, getredash/redash]
+repository: https://github.com/getredash/redash
 rules:
   - match: 'Listening at: http://0.0.0.0:5000'
     role: ready

@@ -1,6 +1,7 @@
 product: redis
 images: [redis, redis/redis-stack, redis/redis-stack-server, bitnami/redis, bitnamilegacy/redis, bitnami/redis-sentinel, redislabs/redisearch, redislabs/rejson]
 image-names: [redis, redis-stack-server]
+repository: https://github.com/redis/redis
 data:
   - {path: /data, uid: redis, store: true, volume: true, option: [--dir], note: dump.rdb and appendonlydir}
   - {path: /bitnami/redis/data, uid: 1001, of: bitnami, store: true}

@@ -1,5 +1,6 @@
 product: redmine
 images: [redmine]
+repository: https://github.com/docker-library/redmine
 data:
   - {path: /usr/src/redmine/files, written: true}
 rules:

@@ -1,5 +1,6 @@
 product: redpanda
 images: [redpandadata/redpanda, docker.redpanda.com/redpandadata/redpanda, vectorized/redpanda]
+repository: https://github.com/redpanda-data/redpanda
 data:
   - {path: /var/lib/redpanda/data}
 rules:

@@ -1,5 +1,6 @@
 product: registry
 images: [registry, distribution/distribution, docker.io/library/registry]
+repository: https://github.com/distribution/distribution
 data:
   - {path: /var/lib/registry}
 rules:

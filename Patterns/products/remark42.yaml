@@ -1,5 +1,6 @@
 product: remark42
 images: [umputun/remark42, ghcr.io/umputun/remark42]
+repository: https://github.com/umputun/remark42
 data:
   - {path: /srv/var}
 rules:

@@ -1,5 +1,6 @@
 product: rest-server
 images: [restic/rest-server]
+repository: https://github.com/restic/rest-server
 data:
   - {path: /data}
 rules:

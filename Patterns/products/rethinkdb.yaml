@@ -1,5 +1,6 @@
 product: rethinkdb
 images: [rethinkdb]
+repository: https://github.com/rethinkdb/rethinkdb
 data:
   - {path: /data}
 rules:

@@ -1,5 +1,6 @@
 product: rocketchat
 images: [registry.rocket.chat/rocketchat/rocket.chat, rocket.chat, rocketchat/rocket.chat]
+repository: https://github.com/RocketChat/Rocket.Chat
 data:
   - {path: /app/uploads}
 rules:

@@ -1,5 +1,6 @@
 product: rundeck
 images: [rundeck/rundeck, rundeckpro/enterprise, jordan/rundeck]
+repository: https://github.com/rundeck/rundeck
 data:
   - {path: /home/rundeck/server/data}
 rules:

@@ -1,5 +1,6 @@
 product: rustdesk-server
 images: [rustdesk/rustdesk-server, rustdesk/rustdesk-server-s6, ghcr.io/rustdesk/rustdesk-server, ghcr.io/rustdesk/rustdesk-server-s6]
+repository: https://github.com/rustdesk/rustdesk-server
 data:
   - {path: /root, note: 'in the classic image'}
   - {path: /data, note: 'in the s6 image'}

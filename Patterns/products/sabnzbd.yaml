@@ -1,5 +1,6 @@
 product: sabnzbd
 images: [lscr.io/linuxserver/sabnzbd, linuxserver/sabnzbd, ghcr.io/hotio/sabnzbd]
+repository: https://github.com/sabnzbd/sabnzbd
 data:
   - {path: /config, note: PUID}
 rules:

@@ -1,5 +1,6 @@
 product: schema-registry
 images: [confluentinc/cp-schema-registry]
+repository: https://github.com/confluentinc/schema-registry
 rules:
   - match: 'Server started, listening for requests'
     role: ready

@@ -1,5 +1,6 @@
 product: scylladb
 images: [scylladb/scylla, scylladb/scylla-enterprise]
+repository: https://github.com/scylladb/scylladb
 data:
   - {path: /var/lib/scylla}
 rules:

@@ -1,5 +1,6 @@
 product: seafile
 images: [seafileltd/seafile-mc, seafileltd/seafile-pro-mc, seafileltd/seafile, docker.seafile.top/seafileltd/seafile-pro-mc, ggogel/seafile-server]
+repository: https://github.com/haiwen/seafile-docker
 data:
   - {path: /shared}
 rules:

@@ -1,5 +1,6 @@
 product: searxng
 images: [searxng/searxng, ghcr.io/searxng/searxng]
+repository: https://github.com/searxng/searxng
 data:
   - {path: /etc/searxng, read: true}
 rules:

@@ -1,5 +1,6 @@
 product: selenium
 images: [selenium/standalone-chrome, selenium/standalone-firefox, selenium/standalone-edge, selenium/standalone-chromium, selenium/hub, selenium/node-chrome, selenium/node-firefox, seleniarm/standalone-chromium]
+repository: https://github.com/SeleniumHQ/docker-selenium
 rules:
   - role: ready
     match:

@@ -1,5 +1,6 @@
 product: semaphore
 images: [semaphoreui/semaphore, ansiblesemaphore/semaphore, public.ecr.aws/semaphore/pro/server]
+repository: https://github.com/semaphoreui/semaphore
 data:
   - {path: /var/lib/semaphore, uid: 1001, note: 'the database of bolt and sqlite'}
   - {path: /etc/semaphore, uid: 1001, note: 'config.json with the encryption keys'}

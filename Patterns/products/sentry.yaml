@@ -1,5 +1,6 @@
 product: sentry
 images: [getsentry/sentry, ghcr.io/getsentry/sentry]
+repository: https://github.com/getsentry/self-hosted
 rules:
   - match: "You're all done! Run the following command to get Sentry running:"
     role: ready

@@ -1,5 +1,6 @@
 product: sftpgo
 images: [drakkan/sftpgo, ghcr.io/drakkan/sftpgo]
+repository: https://github.com/drakkan/sftpgo
 data:
   - {path: /srv/sftpgo, uid: 1000, note: 'files of the users'}
   - {path: /var/lib/sftpgo, uid: 1000, note: 'host keys and the SQLite database'}

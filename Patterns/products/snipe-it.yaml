@@ -1,5 +1,6 @@
 product: snipe-it
 images: [snipe/snipe-it, lscr.io/linuxserver/snipe-it, linuxserver/snipe-it]
+repository: https://github.com/snipe/snipe-it
 data:
   - {path: /var/lib/snipeit, note: 'uploads, keys and backups'}
 rules:

@@ -1,5 +1,6 @@
 product: sonarqube
 images: [sonarqube]
+repository: https://github.com/SonarSource/docker-sonarqube
 data:
   - {path: /opt/sonarqube/data}
   - {path: /opt/sonarqube/extensions}

@@ -1,5 +1,6 @@
 product: sonarr
 images: [lscr.io/linuxserver/sonarr, linuxserver/sonarr, ghcr.io/hotio/sonarr]
+repository: https://github.com/Sonarr/Sonarr
 data:
   - {path: /config, note: 'uid: PUID'}
 rules:

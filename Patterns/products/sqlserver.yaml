@@ -1,6 +1,7 @@
 product: sqlserver
 images: [mcr.microsoft.com/mssql/server, mcr.microsoft.com/azure-sql-edge, microsoft/mssql-server-linux]
 image-names: [azure-sql-edge]
+repository: https://github.com/microsoft/mssql-docker
 data:
   - {path: /var/opt/mssql, uid: 10001, note: group 0}
 rules:

@@ -1,5 +1,6 @@
 product: stash
 images: [stashapp/stash, ghcr.io/hotio/stash, feederbox826/stash-s6]
+repository: https://github.com/stashapp/stash
 data:
   - {path: /root/.stash, note: 'configuration and database'}
   - {path: /generated}

@@ -1,5 +1,6 @@
 product: step-ca
 images: [smallstep/step-ca]
+repository: https://github.com/smallstep/certificates
 data:
   - {path: /home/step, note: 'holds the keys of the CA'}
 rules:

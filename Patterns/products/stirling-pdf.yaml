@@ -1,5 +1,6 @@
 product: stirling-pdf
 images: [stirlingtools/stirling-pdf, frooodle/s-pdf, docker.stirlingpdf.com/stirlingtools/stirling-pdf, ghcr.io/stirling-tools/stirling-pdf]
+repository: https://github.com/Stirling-Tools/Stirling-PDF
 data:
   - {path: /configs, note: 'settings.yml and the database of users'}
   - {path: /logs}

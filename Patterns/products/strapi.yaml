@@ -1,5 +1,6 @@
 product: strapi
 images: [node, strapi/strapi]
+repository: https://github.com/strapi/strapi
 rules:
   - match: 'Strapi started successfully'
     role: ready

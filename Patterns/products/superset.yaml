@@ -1,5 +1,6 @@
 product: superset
 images: [apache/superset]
+repository: https://github.com/apache/superset
 data:
   - {path: /app/superset_home}
 rules:

@@ -1,5 +1,6 @@
 product: surrealdb
 images: [surrealdb/surrealdb]
+repository: https://github.com/surrealdb/surrealdb
 data:
   - {path: /data, note: as given in the start command}
 rules:

@@ -1,5 +1,6 @@
 product: swag
 images: [lscr.io/linuxserver/swag, linuxserver/swag, ghcr.io/linuxserver/swag]
+repository: https://github.com/linuxserver/docker-swag
 data:
   - {path: /config, note: 'uid: PUID'}
 rules:

@@ -1,5 +1,6 @@
 product: synapse
 images: [matrixdotorg/synapse, ghcr.io/element-hq/synapse]
+repository: https://github.com/element-hq/synapse
 data:
   - {path: /data, uid: 991, note: UID and GID change it}
 rules:

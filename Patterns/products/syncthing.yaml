@@ -1,5 +1,6 @@
 product: syncthing
 images: [syncthing/syncthing, lscr.io/linuxserver/syncthing, linuxserver/syncthing]
+repository: https://github.com/syncthing/syncthing
 data:
   - {path: /var/syncthing, uid: 1000, note: PUID}
   - {path: /config, uid: 911, of: linuxserver}

@@ -1,5 +1,6 @@
 product: tailscale
 images: [tailscale/tailscale, ghcr.io/tailscale/tailscale]
+repository: https://github.com/tailscale/tailscale
 data:
   - {path: /var/lib/tailscale}
 rules:

@@ -1,5 +1,6 @@
 product: tandoor
 images: [vabene1111/recipes, ghcr.io/tandoorrecipes/recipes, tandoorrecipes/recipes]
+repository: https://github.com/TandoorRecipes/recipes
 data:
   - {path: /opt/recipes/mediafiles}
   - {path: /opt/recipes/staticfiles}

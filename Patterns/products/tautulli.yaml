@@ -1,5 +1,6 @@
 product: tautulli
 images: [ghcr.io/tautulli/tautulli, tautulli/tautulli, lscr.io/linuxserver/tautulli, linuxserver/tautulli, ghcr.io/hotio/tautulli]
+repository: https://github.com/Tautulli/Tautulli
 data:
   - {path: /config, note: 'uid: PUID'}
 rules:

@@ -1,5 +1,6 @@
 product: teamcity
 images: [jetbrains/teamcity-server, jetbrains/teamcity-agent, jetbrains/teamcity-minimal-agent]
+repository: https://github.com/JetBrains/teamcity-docker-images
 data:
   - {path: /data/teamcity_server/datadir, uid: 1000, note: 'of the server'}
   - {path: /opt/teamcity/logs, uid: 1000, note: 'of the server'}

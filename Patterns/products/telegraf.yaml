@@ -1,5 +1,6 @@
 product: telegraf
 images: [telegraf, bitnami/telegraf]
+repository: https://github.com/influxdata/telegraf
 data:
   - {path: /etc/telegraf, read: true, note: configuration}
 rules:

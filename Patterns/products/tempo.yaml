@@ -1,5 +1,6 @@
 product: tempo
 images: [grafana/tempo]
+repository: https://github.com/grafana/tempo
 data:
   - {path: /var/tempo}
 rules:

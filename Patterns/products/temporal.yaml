@@ -1,5 +1,6 @@
 product: temporal
 images: [temporalio/auto-setup, temporalio/server, temporalio/ui]
+repository: https://github.com/temporalio/temporal
 rules:
   - role: ready
     match:

@@ -1,5 +1,6 @@
 product: thanos
 images: [thanosio/thanos, quay.io/thanos/thanos, bitnami/thanos]
+repository: https://github.com/thanos-io/thanos
 rules:
   - match: 'msg="changing probe status" status=ready'
     role: ready

@@ -1,5 +1,6 @@
 product: thingsboard
 images: [thingsboard/tb-postgres, thingsboard/tb-node, thingsboard/tb-cassandra]
+repository: https://github.com/thingsboard/thingsboard
 data:
   - {path: /data}
 rules:

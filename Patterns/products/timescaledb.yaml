@@ -1,5 +1,6 @@
 product: timescaledb
 images: [timescale/timescaledb, timescale/timescaledb-ha]
+repository: https://github.com/timescale/timescaledb
 rules:
   - match: 'extension "timescaledb" version mismatch: shared library version {library}; SQL version {sql}'
     class: data-version

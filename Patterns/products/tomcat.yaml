@@ -1,5 +1,6 @@
 product: tomcat
 images: [tomcat, bitnami/tomcat]
+repository: https://github.com/docker-library/tomcat
 data:
   - {path: /usr/local/tomcat/webapps, read: true}
 rules:

@@ -1,5 +1,6 @@
 product: traccar
 images: [traccar/traccar]
+repository: https://github.com/traccar/traccar
 data:
   - {path: /opt/traccar/data}
   - {path: /opt/traccar/logs}

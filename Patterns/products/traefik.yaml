@@ -1,6 +1,7 @@
 product: traefik
 images: [traefik]
 image-names: [traefik]
+repository: https://github.com/traefik/traefik
 data:
   - {path: /letsencrypt, note: or wherever storage= points; acme.json with mode 600}
 rules:

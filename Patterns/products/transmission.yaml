@@ -1,5 +1,6 @@
 product: transmission
 images: [lscr.io/linuxserver/transmission, linuxserver/transmission, haugene/transmission-openvpn]
+repository: https://github.com/transmission/transmission
 data:
   - {path: /config, note: 'uid: PUID'}
   - {path: /downloads, note: 'uid: PUID'}

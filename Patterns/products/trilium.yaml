@@ -1,5 +1,6 @@
 product: trilium
 images: [triliumnext/trilium, triliumnext/notes, zadam/trilium, ghcr.io/triliumnext/trilium]
+repository: https://github.com/TriliumNext/Notes
 data:
   - {path: /home/node/trilium-data, note: 'uid: USER_UID'}
 rules:

@@ -1,5 +1,6 @@
 product: trino
 images: [trinodb/trino, starburstdata/starburst-enterprise]
+repository: https://github.com/trinodb/trino
 rules:
   - match: '======== SERVER STARTED ========'
     role: ready

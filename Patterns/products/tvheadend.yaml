@@ -1,5 +1,6 @@
 product: tvheadend
 images: [lscr.io/linuxserver/tvheadend, linuxserver/tvheadend, ghcr.io/tvheadend/tvheadend]
+repository: https://github.com/tvheadend/tvheadend
 data:
   - {path: /config, note: 'uid: PUID'}
   - {path: /recordings, note: 'uid: PUID'}

@@ -1,5 +1,6 @@
 product: twenty
 images: [twentycrm/twenty]
+repository: https://github.com/twentyhq/twenty
 rules:
   - match: 'connect ECONNREFUSED 127.0.0.1:6379'
     class: connection-refused

@@ -1,5 +1,6 @@
 product: typesense
 images: [typesense/typesense]
+repository: https://github.com/typesense/typesense
 data:
   - {path: /data}
 rules:

@@ -1,5 +1,6 @@
 product: umami
 images: [ghcr.io/umami-software/umami, umamisoftware/umami]
+repository: https://github.com/umami-software/umami
 rules:
   - role: ready
     match:

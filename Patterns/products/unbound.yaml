@@ -1,5 +1,6 @@
 product: unbound
 images: [mvance/unbound, klutchell/unbound, alpinelinux/unbound]
+repository: https://github.com/NLnetLabs/unbound
 data:
   - {path: /opt/unbound/etc/unbound, read: true, note: path of mvance; others differ}
 rules:

@@ -1,5 +1,6 @@
 product: unleash
 images: [unleashorg/unleash-server, unleashorg/unleash-enterprise, ghcr.io/unleash/unleash]
+repository: https://github.com/Unleash/unleash
 rules:
   - match: 'Unleash has started.'
     role: ready

@@ -1,5 +1,6 @@
 product: uptime-kuma
 images: [louislam/uptime-kuma, ghcr.io/louislam/uptime-kuma]
+repository: https://github.com/louislam/uptime-kuma
 data:
   - {path: /app/data, note: 'uid: 1000 (rootless) or 0'}
 rules:

@@ -1,6 +1,7 @@
 product: valkey
 images: [valkey/valkey, valkey/valkey-bundle, bitnami/valkey, bitnamilegacy/valkey]
 image-names: [valkey]
+repository: https://github.com/valkey-io/valkey
 data:
   - {path: /data, uid: valkey, store: true, volume: true, option: [--dir], note: dump.rdb and appendonlydir}
   - {path: /bitnami/valkey/data, uid: 1001, of: bitnami, store: true}

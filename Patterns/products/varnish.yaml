@@ -1,5 +1,6 @@
 product: varnish
 images: [varnish, varnish/varnish, ghcr.io/varnish/varnish, wodby/varnish]
+repository: https://github.com/varnishcache/varnish-cache
 rules:
   - match: 'Child launched OK'
     role: ready

@@ -1,5 +1,6 @@
 product: vault
 images: [hashicorp/vault, vault]
+repository: https://github.com/hashicorp/vault
 data:
   - {path: /vault/file, uid: 100}
   - {path: /vault/logs, uid: 100}

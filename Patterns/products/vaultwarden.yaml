@@ -1,5 +1,6 @@
 product: vaultwarden
 images: [vaultwarden/server, ghcr.io/dani-garcia/vaultwarden]
+repository: https://github.com/dani-garcia/vaultwarden
 data:
   - {path: /data}
 rules:

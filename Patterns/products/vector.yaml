@@ -1,5 +1,6 @@
 product: vector
 images: [timberio/vector]
+repository: https://github.com/vectordotdev/vector
 data:
   - {path: /var/lib/vector}
 rules:

@@ -1,5 +1,6 @@
 product: verdaccio
 images: [verdaccio/verdaccio]
+repository: https://github.com/verdaccio/verdaccio
 data:
   - {path: /verdaccio/storage, uid: 10001}
   - {path: /verdaccio/conf, read: true}

@@ -1,5 +1,6 @@
 product: victorialogs
 images: [victoriametrics/victoria-logs]
+repository: https://github.com/VictoriaMetrics/VictoriaLogs
 data:
   - {path: /victoria-logs-data, uid: 0, note: 'as given in -storageDataPath'}
 rules:

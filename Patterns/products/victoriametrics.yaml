@@ -1,5 +1,6 @@
 product: victoriametrics
 images: [victoriametrics/victoria-metrics, victoriametrics/vmagent, victoriametrics/vmalert]
+repository: https://github.com/VictoriaMetrics/VictoriaMetrics
 data:
   - {path: /victoria-metrics-data, note: as given in -storageDataPath}
 rules:

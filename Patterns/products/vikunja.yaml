@@ -1,5 +1,6 @@
 product: vikunja
 images: [vikunja/vikunja]
+repository: https://github.com/go-vikunja/vikunja
 data:
   - {path: /app/vikunja/files, written: true}
   - {path: /db}

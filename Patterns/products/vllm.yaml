@@ -1,5 +1,6 @@
 product: vllm
 images: [vllm/vllm-openai, rocm/vllm]
+repository: https://github.com/vllm-project/vllm
 data:
   - {path: /root/.cache/huggingface}
 rules:

@@ -1,5 +1,6 @@
 product: wallabag
 images: [wallabag/wallabag]
+repository: https://github.com/wallabag/wallabag
 data:
   - {path: /var/www/wallabag/data}
   - {path: /var/www/wallabag/web/assets/images}

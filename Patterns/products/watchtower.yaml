@@ -1,5 +1,6 @@
 product: watchtower
 images: [containrrr/watchtower, beatkind/watchtower, nickfedor/watchtower]
+repository: https://github.com/containrrr/watchtower
 data:
   - {path: /var/run/docker.sock, read: true}
 rules:

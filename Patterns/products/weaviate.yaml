@@ -1,6 +1,7 @@
 product: weaviate
 images: [semitechnologies/weaviate, cr.weaviate.io/semitechnologies/weaviate, weaviate/weaviate]
 image-names: [weaviate]
+repository: https://github.com/weaviate/weaviate
 data:
   - {path: /data, store: true, relative: true, variable: PERSISTENCE_DATA_PATH, note: where PERSISTENCE_DATA_PATH is not set}
   - {path: /var/lib/weaviate, store: true, relative: true, variable: PERSISTENCE_DATA_PATH, note: its usual value}

@@ -1,5 +1,6 @@
 product: wg-easy
 images: [ghcr.io/wg-easy/wg-easy, weejewel/wg-easy]
+repository: https://github.com/wg-easy/wg-easy
 data:
   - {path: /etc/wireguard}
 rules:

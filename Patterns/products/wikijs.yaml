@@ -1,5 +1,6 @@
 product: wikijs
 images: [requarks/wiki, ghcr.io/requarks/wiki, linuxserver/wikijs]
+repository: https://github.com/requarks/wiki
 rules:
   - role: ready
     match:

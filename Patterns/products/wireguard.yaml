@@ -1,5 +1,6 @@
 product: wireguard
 images: [lscr.io/linuxserver/wireguard, linuxserver/wireguard, ghcr.io/linuxserver/wireguard]
+repository: https://github.com/linuxserver/docker-wireguard
 data:
   - {path: /config, note: 'uid: PUID'}
 rules:

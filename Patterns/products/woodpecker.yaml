@@ -1,5 +1,6 @@
 product: woodpecker
 images: [woodpeckerci/woodpecker-server, woodpeckerci/woodpecker-agent]
+repository: https://github.com/woodpecker-ci/woodpecker
 data:
   - {path: /var/lib/woodpecker, note: 'uid: 1000 (rootless image)'}
 rules:

@@ -1,5 +1,6 @@
 product: wordpress
 images: [wordpress, bitnami/wordpress]
+repository: https://github.com/docker-library/wordpress
 data:
   - {path: /var/www/html, uid: www-data, note: 'uid: 33 (Debian) or 82 (Alpine)'}
   - {path: /var/www/html/wp-content/uploads, uid: www-data, written: true}

@@ -1,5 +1,6 @@
 product: zabbix
 images: [zabbix/zabbix-server-mysql, zabbix/zabbix-server-pgsql, zabbix/zabbix-web-nginx-mysql, zabbix/zabbix-web-nginx-pgsql, zabbix/zabbix-web-apache-mysql, zabbix/zabbix-web-apache-pgsql, zabbix/zabbix-agent, zabbix/zabbix-agent2, zabbix/zabbix-proxy-sqlite3, zabbix/zabbix-proxy-mysql, zabbix/zabbix-appliance]
+repository: https://github.com/zabbix/zabbix-docker
 rules:
   - role: ready
     match:

@@ -1,5 +1,6 @@
 product: zammad
 images: [ghcr.io/zammad/zammad, zammad/zammad-docker-compose, zammad/zammad]
+repository: https://github.com/zammad/zammad
 rules:
   - match: 'waiting for postgresql server to be ready...'
     class: connection-refused

@@ -1,5 +1,6 @@
 product: zigbee2mqtt
 images: [koenkk/zigbee2mqtt, ghcr.io/koenkk/zigbee2mqtt]
+repository: https://github.com/Koenkk/zigbee2mqtt
 data:
   - {path: /app/data, uid: 0}
 rules:

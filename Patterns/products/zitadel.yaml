@@ -1,5 +1,6 @@
 product: zitadel
 images: [ghcr.io/zitadel/zitadel, zitadel/zitadel]
+repository: https://github.com/zitadel/zitadel
 rules:
   - match: 'masterkey must be 32 bytes, but is {length}'
     class: setting-invalid

@@ -1,6 +1,7 @@
 product: zookeeper
 images: [zookeeper, confluentinc/cp-zookeeper, bitnami/zookeeper, bitnamilegacy/zookeeper, wurstmeister/zookeeper]
 image-names: [zookeeper, cp-zookeeper]
+repository: https://github.com/31z4/zookeeper-docker
 data:
   - {path: /data, uid: 1000}
   - {path: /datalog, uid: 1000, note: transaction logs; keep it together with /data}

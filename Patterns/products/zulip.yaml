@@ -1,5 +1,6 @@
 product: zulip
 images: [ghcr.io/zulip/zulip-server, zulip/docker-zulip]
+repository: https://github.com/zulip/docker-zulip
 data:
   - {path: /data}
 rules:
