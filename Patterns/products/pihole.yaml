@@ -75,28 +75,3 @@ rules:
   - match: 'No DNS upstream set in environment or config file, defaulting to Google DNS'
     role: noise
     meaning: Set FTLCONF_dns_upstreams.
-  - match: 'warning: no upstream servers configured'
-    class: setting-missing
-    object: FTLCONF_dns_upstreams
-    meaning: Pi-hole has no upstream server, so it answers only local names.
-    fix: Name your DNS servers in FTLCONF_dns_upstreams (before version 6, in PIHOLE_DNS_).
-    source: pi-hole/docs docs/ftldns/dnsmasq_warn.md @7c96feb5; docs/docker/upgrading/v5-v6.md
-    examples:
-      match:
-        - 'dnsmasq[52]: warning: no upstream servers configured'
-  - match: 'warning: interface {name} does not currently exist'
-    class: setting-invalid
-    object: '{name}'
-    meaning: Pi-hole is told to listen on a network interface that the container does not have.
-    fix: Set FTLCONF_dns_interface (before version 6, INTERFACE) to the interface's name inside the container.
-    source: pi-hole/docs docs/ftldns/dnsmasq_warn.md @7c96feb5; docs/docker/upgrading/v5-v6.md
-    examples:
-      match:
-        - 'dnsmasq[52]: warning: interface enp2s0 does not currently exist'
-  - match: 'reducing DNS packet size for nameserver'
-    role: noise
-    meaning: Pi-hole falls back to smaller packets for that upstream server.
-    source: pi-hole/docs docs/ftldns/dnsmasq_warn.md @7c96feb5
-    examples:
-      match:
-        - '2026-01-05 10:00:00.000 UTC [52M] WARNING: reducing DNS packet size for nameserver 192.168.1.1 to 1232'
