@@ -181,12 +181,14 @@ rules:
         - '2026-01-05 10:00:00 0 [ERROR] Incorrect definition of table mysql.event: expected column ''definer'' at position 3 to have type varchar(, found type char(141).'
         - '2026-01-05 10:00:00 0 [ERROR] mariadbd: Event Scheduler: An error occurred when initializing system tables. Disabling the Event Scheduler.'
   - match: 'Bad magic header in tc log'
-    class: data-version
+    class: data-damaged
+    replaces-data: true
     object: tc.log
     meaning: The server was not shut down cleanly, and its transaction log is from another version or damaged.
     fix: >-
       Copy the data folder first. If the image has changed, start the version that ran before, and stop it with a long
       stop_grace_period until it logs "Shutdown complete". Then upgrade.
+      If it has not changed, follow the line "Crash recovery failed"; that can lose transactions that were still open.
     source: mariadb-corporation/mariadb-docs docker-official-image-frequently-asked-questions.md @97b0d93e
     examples:
       match:
@@ -195,6 +197,8 @@ rules:
           mariadb-1  | 2026-01-05 10:00:00 0 [ERROR] Bad magic header in tc log
           mariadb-1  | 2026-01-05 10:00:00 0 [ERROR] Can't init tc log
           mariadb-1 exited with code 1
+      no-match:
+        - '2026-01-05 10:00:00 0 [ERROR] Bad magic header in tc log: Permission denied'
 
   - id: mariadb/aborted-connection
     title: 'A database connection was not closed cleanly'
