@@ -107,7 +107,7 @@ package struct RecentChange: Equatable, Sendable, Codable {
   /// A time to the minute, with its day unless that is the day of the change.
   private func clock(_ moment: Timestamp) -> String {
     let text = Phrase.clock(moment).prefix(16)
-    return "\(text.trimmingPrefix(Phrase.clock(time).prefix(11))) UTC"
+    return "\(text.trimmingPrefix(Phrase.clock(time).prefix(11))) \(Phrase.zone(moment))"
   }
 
   private static func duration(_ seconds: Int) -> String {

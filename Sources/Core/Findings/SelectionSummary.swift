@@ -29,8 +29,8 @@ package struct SelectionSummary: Equatable, Sendable {
   /// `of api since 2026-11-23 01:00:30 UTC with "timeout"`.
   package var condition: String {
     var parts = services.isEmpty ? [] : ["of " + Phrase.list(services)]
-    if let since { parts.append("since \(Phrase.clock(since)) UTC") }
-    if let until { parts.append("until \(Phrase.clock(until)) UTC") }
+    if let since { parts.append("since \(Phrase.zonedClock(since))") }
+    if let until { parts.append("until \(Phrase.zonedClock(until))") }
     if !words.isEmpty {
       parts.append("with " + words.map { "\"\($0)\"" }.joined(separator: " or "))
     }

@@ -1,3 +1,4 @@
+import Findings
 import Platform
 import Synchronization
 
@@ -8,7 +9,7 @@ package final class Background<Value: Sendable>: Sendable {
 
   /// Starts to make the value.
   package init(_ make: @escaping @Sendable () -> Value) {
-    self.make = make
+    self.make = ClockZone.keepingShown(make)
     Threads.detach { _ = self.value }
   }
 

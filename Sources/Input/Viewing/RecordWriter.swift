@@ -23,7 +23,10 @@ package final class RecordWriter {
   private let parser = RecordParser()
   private var labels: [String: [UInt8]] = [:]
   private var width = 0
+  private let zone = ClockZone.shown
+  /// The day and the zone's offset, in nanoseconds, that the last heading has named.
   private var day: Int64?
+  private var shift: Int64 = 0
 
   /// A longer name of a service would take the room of the message.
   private static let maxNameWidth = 24
@@ -79,10 +82,13 @@ package final class RecordWriter {
   private func writeColumns(_ record: ViewedRecord) {
     if let time = record.time {
       stamp.removeAll()
-      EngineStamp.write(time, to: stamp)
-      let day = time.flooredDivision(by: Self.nanosecondsPerDay).quotient
-      if exchange(&self.day, with: day) != day {
-        write(remark: "-- \(stamp.text[0..<10].string) UTC")
+      let wallClock = zone.wallClock(at: Timestamp(nanoseconds: time)).nanoseconds
+      EngineStamp.write(wallClock, to: stamp)
+      let day = wallClock.flooredDivision(by: Self.nanosecondsPerDay).quotient
+      if self.day != day || shift != wallClock - time {
+        (self.day, shift) = (day, wallClock - time)
+        let name = zone.offset(at: Timestamp(nanoseconds: time)).name
+        write(remark: "-- \(stamp.text[0..<10].string) \(name)")
       }
     }
     compose(record, usesColor: usesColor)

@@ -23,6 +23,7 @@ package enum CommandLineProgram {
       outputIsTerminal: output.isTerminal, columns: window?.columns,
       errorsAreTerminal: FileDescriptor.standardError.isTerminal)
     terminal.rows = window?.rows
+    terminal.systemZoneFile = "/etc/localtime"
     terminal.inputIsTerminal = input.isTerminal
     // A device such as /dev/null gives nothing.
     terminal.inputIsPiped = [.pipe, .file].contains(input.metadata?.kind)

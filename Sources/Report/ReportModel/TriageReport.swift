@@ -120,7 +120,7 @@ package struct TriageReport: Sendable {
 
   /// The tool version, the digest of the patterns, and the time.
   package var provenance: String {
-    let time = madeAt.map { ", made \($0)" } ?? ""
+    let time = madeAt.map { ", made \(Timestamp(rfc3339: $0).map(Phrase.instant) ?? $0)" } ?? ""
     return "logtriage \(toolVersion), patterns \(patternsDigest)\(time)"
   }
 

@@ -30,21 +30,37 @@ package enum Phrase {
   {
     guard let first = first ?? last else { return nil }
     let start = showsDay ? clock(first) : timeOfDay(first)
-    guard let last, last > first, clock(last) != clock(first) else { return start + " UTC" }
-    return "\(start) to \(day(first) == day(last) ? timeOfDay(last) : clock(last)) UTC"
+    let zonedStart = "\(start) \(zone(first))"
+    guard let last, last > first, zonedClock(last) != zonedClock(first) else { return zonedStart }
+    let end = day(first) == day(last) ? zonedTime(last) : zonedClock(last)
+    return "\(zone(first) == zone(last) ? start : zonedStart) to \(end)"
   }
+
+  /// The name that `ClockZone.shown`, the zone of all times here, has at a time.
+  package static func zone(_ time: Timestamp) -> String { ClockZone.shown.offset(at: time).name }
+
+  /// `2026-11-23 01:00:30 UTC`.
+  package static func zonedClock(_ time: Timestamp) -> String { clock(time) + " " + zone(time) }
+
+  /// `01:00:30 UTC`.
+  package static func zonedTime(_ time: Timestamp) -> String { timeOfDay(time) + " " + zone(time) }
 
   /// `2026-11-23 01:00:30`.
   package static func clock(_ time: Timestamp) -> String { day(time) + " " + timeOfDay(time) }
 
   /// `2026-11-23`.
   package static func day(_ time: Timestamp) -> String {
-    String(time.description.prefix { $0 != "T" })
+    String(ClockZone.shown.wallClock(at: time).description.prefix(10))
   }
 
   /// `01:00:30`.
   package static func timeOfDay(_ time: Timestamp) -> String {
-    String(time.description.drop { $0 != "T" }.dropFirst().prefix { $0.isNumber || $0 == ":" })
+    String(ClockZone.shown.wallClock(at: time).description.dropFirst(11).prefix(8))
+  }
+
+  /// RFC 3339 with its fraction of a second; in another zone than UTC, the same as `zonedClock`.
+  package static func instant(_ time: Timestamp) -> String {
+    ClockZone.shown == .utc ? time.description : zonedClock(time)
   }
 
   /// `2,406`.

@@ -91,7 +91,7 @@ extension SupportBundle {
   func historyMembers(logs: [String: [UInt8]] = [:]) -> [Member] {
     let starts = since == nil ? logs.compactMapValues { log in StampedLog.time(of: log[...]) } : [:]
     var history = HistoryKeeper(of: inspections, source.environment).history(logStarts: starts)
-    history.select(since: since.flatMap(TimeBound.init)?.time(end: .systemTime)) { _ in true }
+    history.select(since: since.flatMap { TimeBound($0) }?.time(end: .systemTime)) { _ in true }
     guard !history.isEmpty else { return [] }
     return [Member(name: StackHistory.name, bytes: history.json, content: .kind(.workspace))]
   }

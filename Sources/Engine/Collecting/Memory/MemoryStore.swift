@@ -85,7 +85,7 @@ package struct MemoryStore: Sendable {
         guard let last = states.last else { return nil }
         let seen = last.isProven ? "at work" : "without a fault"
         return
-          "\(name): \(states.count.counting("state")); \(seen) at \(Phrase.clock(last.lastSeen)) UTC"
+          "\(name): \(states.count.counting("state")); \(seen) at \(Phrase.zonedClock(last.lastSeen))"
       }
       return item
     }

@@ -144,6 +144,7 @@ extension FixJournal.Record {
   /// `"Correct the port" of 2026-03-01 14:02 UTC`.
   fileprivate var name: String {
     let files = entry.files.compactMap(\.path.lastPathPart).listed(max: 3)
-    return "\"\(entry.title ?? "Edit \(files)")\" of \(Phrase.clock(time).prefix(16)) UTC"
+    return
+      "\"\(entry.title ?? "Edit \(files)")\" of \(Phrase.clock(time).prefix(16)) \(Phrase.zone(time))"
   }
 }

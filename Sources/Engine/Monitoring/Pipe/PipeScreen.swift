@@ -1,6 +1,7 @@
 package import Analysis
 import Collecting
 package import EvidenceFiles
+import Findings
 import LogStream
 package import Redaction
 import Rendering
@@ -101,7 +102,7 @@ package final class PipeScreen: Sendable {
     let (columns, rows) = size()
     let count = state.lineCount == 1 ? "1 line" : "\(state.lineCount) lines"
     let news = "\(count) so far; press Ctrl-C for the report"
-    let rule = String("-- \(WatchPage.clock(.systemTime)) UTC: \(news)".prefix(columns - 1))
+    let rule = String("-- \(Phrase.zonedTime(.systemTime)): \(news)".prefix(columns - 1))
     // Most of the screen belongs to the lines.
     let footer =
       [usesColor ? "\u{1b}[7m\(rule)\u{1b}[0m" : rule] + state.verdict.prefix(max(1, rows / 3))

@@ -78,9 +78,9 @@ struct ShownFaults {
     let isTold =
       !told.isEmpty && entry.roots.allSatisfy { root in told.contains { $0.root == root } }
       && (entry.summary.change != nil || Set(told.map(\.cause.id)).isSuperset(of: entry.causes))
-    let (clock, change) = (WatchPage.clock(entry.time), entry.summary.change)
-    if isTold { return change.map { "Changed before the fault shown at \(clock) UTC: \($0)" } }
-    return "Shown at \(clock) UTC: \(entry.summary.text)"
+    let (clock, change) = (Phrase.zonedTime(entry.time), entry.summary.change)
+    if isTold { return change.map { "Changed before the fault shown at \(clock): \($0)" } }
+    return "Shown at \(clock): \(entry.summary.text)"
       + (change.map { "; changed: " + $0 } ?? "")
   }
 }

@@ -1,3 +1,4 @@
+import Findings
 import Platform
 import Synchronization
 
@@ -14,6 +15,7 @@ final class BackgroundReading<Value: Sendable>: Sendable {
       return false
     }
     let next = ContinuousClock.now + pause
+    let read = ClockZone.keepingShown(read)
     Threads.detach { [self] in
       let value = read()
       state.withLock { $0 = (false, value, next) }

@@ -157,7 +157,7 @@ extension WatchSession {
       (options.choice.project.map { "\($0): " } ?? "")
       + "\(running) of \(snapshot.services.count) services, \(traffic.rate) lines/s, "
       + "\(logs.records) lines"
-    snapshot.clock = "\(Phrase.timeOfDay(now)) UTC"
+    snapshot.clock = Phrase.zonedTime(now)
     snapshot.diagnosis = shown
     snapshot.history = history
     snapshot.findings = newest

@@ -31,10 +31,12 @@ package struct ChosenLogs {
     }
     guard let end = selection.now ?? last else { return }
     since = selection.since?.time(end: end)
-    until = selection.until?.time(end: end)
+    until = selection.until?.times(end: end).upperBound
     // A time of day shortly after the last line is not that of the day before.
-    if case .clock = selection.until, let start = since ?? first, let stop = until, stop < start {
-      let nextDay = Timestamp(nanoseconds: stop.nanoseconds + TimeBound.day)
+    if let bound = selection.until, case .clock = bound, let start = since ?? first,
+      let stop = until, stop < start
+    {
+      let nextDay = bound.times(end: end, daysLater: 1).upperBound
       if nextDay.nanoseconds - end.nanoseconds < TimeBound.day / 2 { until = nextDay }
     }
   }
@@ -84,7 +86,8 @@ package struct ChosenLogs {
       return .noEvidence(["no log line has a timestamp; use docker logs -t to add them"])
     }
     if let since, let until, since > until {
-      return .invalidSelection("--since \(since) is later than --until \(until)")
+      return .invalidSelection(
+        "--since \(Phrase.instant(since)) is later than --until \(Phrase.instant(until))")
     }
     return .noEvidence([
       "no log line \(summary(of: pass).condition); \(pass.leftOut) lines were filtered out\(extent)"
@@ -94,7 +97,8 @@ package struct ChosenLogs {
 
   /// The times of the logs as the end of a sentence; empty if they are not known.
   package var extent: String {
-    first.flatMap { first in last.map { "; the logs go from \(first) to \($0)" } } ?? ""
+    guard let first, let last else { return "" }
+    return "; the logs go from \(Phrase.instant(first)) to \(Phrase.instant(last))"
   }
 
   /// The error for a `--service` that has no log.

@@ -1,5 +1,6 @@
 import Basics
 import Collecting
+import Findings
 import Intake
 import Live
 import Fixing
@@ -40,7 +41,7 @@ extension Command {
   /// Runs a command line without the words that name the command.
   static func run(arguments: [String], _ commandContext: CommandContext) -> Outcome {
     do {
-      let words = try CommandWords(arguments, of: syntax)
+      var words = try CommandWords(arguments, of: syntax)
       if words.wantsHelp { return (HelpPage(syntax).text, "", 0) }
       // `redact` writes the same log again, so it may do that in place.
       let output = syntax.title == "redact" ? nil : words["--output"]
@@ -50,11 +51,15 @@ extension Command {
       let possibleInput = output.flatMap(OutputFile.possibleInput)
       if let possibleInput { WatchedFiles.watch(possibleInput) }
       defer { if let possibleInput { WatchedFiles.forget(possibleInput) } }
-      guard CommandRegistry.takingStacks.contains(where: { $0 == Self.self }) else {
-        return outcome(words, commandContext)
-      }
-      return try StackOperands.resolving(words, commandContext.terminal) {
-        outcome($0, commandContext)
+      let zones = try ZoneChoice(words, commandContext.terminal)
+      words.zone = zones.chosen
+      return try ClockZone.$shown.withValue(zones.shown(by: syntax, words)) {
+        guard CommandRegistry.takingStacks.contains(where: { $0 == Self.self }) else {
+          return outcome(words, commandContext, zones)
+        }
+        return try StackOperands.resolving(words, commandContext.terminal) {
+          outcome($0, commandContext, zones)
+        }
       }
     } catch {
       return outcome(of: error)
@@ -62,7 +67,9 @@ extension Command {
   }
 
   /// Runs the command with the common options for output file and colour.
-  private static func outcome(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
+  private static func outcome(
+    _ words: CommandWords, _ commandContext: CommandContext, _ zones: ZoneChoice
+  ) -> Outcome {
     var commandContext = commandContext
     commandContext.terminal.color = words["--color"] ?? "auto"
     if words.has("--no-remember") {
@@ -80,7 +87,16 @@ extension Command {
       // Progress is shown only to a terminal.
       commandContext.terminal.errorsAreTerminal = false
     }
+    var notes = words.has("--quiet") ? "" : zones.notes(on: words, of: syntax)
+    // What follows a log may never end; elsewhere a note is seen best below the output.
+    let mayFollow =
+      words.has("--follow") || self == WatchCommand.self
+      || commandContext.terminal.inputIsPiped && words.operands.allSatisfy { $0 == "-" }
+    if mayFollow, commandContext.writeOutput != nil {
+      CommandLineProgram.writeError(exchange(&notes, with: ""))
+    }
     var outcome = OutputGate.outcome(of: self, words, commandContext)
+    outcome.errors += notes
     let scope = OutputGate.workflowScope(of: self, words)
     if let path, !outcome.output.isEmpty {
       let status = ExitStatus(rawValue: outcome.status) ?? .incomplete

@@ -19,6 +19,8 @@ package struct CommandWords: Sendable {
   var stacks: [String: CollectedStack] = [:]
   /// For each such operand, where the `.logtriage` folder of its stack is.
   var ruleLocations: [String: [String]] = [:]
+  /// The time zone that the option or the environment chooses; nil if neither does.
+  var zone: ClockZone?
   /// Whether `--help` was given; the other arguments are then not validated.
   private(set) var wantsHelp = false
 

@@ -113,5 +113,9 @@ enum OptionGroup {
     OptionSyntax(
       name: "--color", value: .choice("WHEN", ["auto", "always", "never"]),
       summary: "when to use colour"),
+    OptionSyntax(
+      name: ZoneChoice.option, value: .text("ZONE"),
+      summary: "read and print times in ZONE: local, Europe/Berlin or +02:00 "
+        + "(default: $\(ZoneChoice.variable), or UTC)"),
   ]
 }

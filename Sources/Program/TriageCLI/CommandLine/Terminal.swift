@@ -16,6 +16,8 @@ struct Terminal: Sendable {
   var inputIsTerminal = false
   /// The value of `--color`: `always`, `never` or `auto`.
   var color = "auto"
+  /// The file with the machine's time zone; without one, that is UTC unless TZ is set.
+  var systemZoneFile: String?
 
   /// Whether to colour: `--color` wins, then NO_COLOR, then CLICOLOR_FORCE, then a terminal that is not dumb.
   var usesColor: Bool {

@@ -108,6 +108,7 @@ struct AnalyzeCommand: Command {
     }
     analysis.baseline = try words["--baseline"].map { try BaselineFile.read($0) }
     options.source = ViewCommand.source(reading: paths, ProjectChoice.Options(words))
+    if let zone = words[ZoneChoice.option] { options.source? += [ZoneChoice.option, zone] }
     // `fix` has no filters, so it would diagnose something else.
     if analysis.selection == nil {
       options.fix = FixInvocation(

@@ -50,7 +50,7 @@ enum CollectCommand: Command {
     }
     let choice = ContainerChoice(
       project: selected?.nameInEngine(environment) ?? options.name, labels: words.all("--label"))
-    let since = words["--since"]
+    let since = words.engineSince(environment)
     guard DockerInvocation.events(choice, since: since, until: nil).arguments != nil else {
       return usageError("invalid value for --project, --label or --since; use docker's syntax")
     }

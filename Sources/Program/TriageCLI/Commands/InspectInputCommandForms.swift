@@ -62,7 +62,8 @@ extension InspectInputCommand {
       notes.append(Sum([row]).text)
     }
     if let first = statistics.firstTime, let last = statistics.lastTime {
-      notes.append("from \(Timestamp(nanoseconds: first)) to \(Timestamp(nanoseconds: last))")
+      let ends = [first, last].map { time in Phrase.instant(Timestamp(nanoseconds: time)) }
+      notes.append("from \(ends[0]) to \(ends[1])")
     }
     if let clock = clock(row) { notes.append(clock) }
     if statistics.joinedPieces > 0 {

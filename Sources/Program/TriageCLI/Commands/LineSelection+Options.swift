@@ -1,3 +1,4 @@
+import Findings
 import Intake
 
 extension LineSelection {
@@ -5,7 +6,7 @@ extension LineSelection {
   init?(_ words: CommandWords) throws(UsageError) {
     func bound(_ name: String) throws(UsageError) -> TimeBound? {
       guard let text = words[name] else { return nil }
-      guard let bound = TimeBound(text) else {
+      guard let bound = TimeBound(text, in: words.zone ?? .utc) else {
         throw UsageError(
           "\(name) \(text): invalid time; try 10m, 2h, 14:30 or 2026-01-02T03:04:05Z")
       }

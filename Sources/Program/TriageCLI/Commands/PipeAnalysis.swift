@@ -186,7 +186,7 @@ struct PipeAnalysis: Sendable {
 
   private func writeHeading(_ text: String) {
     context.terminal.showProgress("")
-    CommandLineProgram.writeError("\n-- \(WatchPage.clock(.systemTime)) UTC: \(text)\n")
+    CommandLineProgram.writeError("\n-- \(Phrase.zonedTime(.systemTime)): \(text)\n")
   }
 }
 

@@ -46,10 +46,13 @@ enum TemplatesCommand: Command {
   }
 
   private static func table(_ rows: [Row], _ all: Int, _ records: Int) -> String {
-    var text = "   count  first seen (UTC)      template\n"
-    for row in rows {
+    let times = rows.map { row in row.first.flatMap(Timestamp.init(rfc3339:)) }
+    let zones = Set(times.compactMap(\.self).map(Phrase.zone)).sorted().joined(separator: "/")
+    let title = "first seen (\(zones.isEmpty ? "UTC" : zones))"
+    var text = "   count  \(title.padded(to: 20))  template\n"
+    for (row, time) in zip(rows, times) {
       let count = String(row.count)
-      let first = row.first.map { String($0.prefix(19)) } ?? "-"
+      let first = time.map { time in Phrase.day(time) + "T" + Phrase.timeOfDay(time) } ?? "-"
       text +=
         String(repeating: " ", count: max(0, 8 - count.count)) + count + "  "
         + first.padded(to: 20) + "  " + row.template + "\n"

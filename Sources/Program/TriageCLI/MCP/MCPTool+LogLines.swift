@@ -10,7 +10,7 @@ extension MCPTool {
   static let logLines = MCPTool("log_lines") { call in
     var place = ServiceLines.Place()
     (place.text, place.line) = (call["text"], call.arguments["line"]?.integer)
-    place.time = call["time"].flatMap(TimeBound.init)
+    place.time = call["time"].flatMap { text in TimeBound(text) }
     guard place.time != nil || call["time"] == nil else {
       throw ToolCall.Failure("`time` must be like 14:30:05, 2026-01-02T14:30:05Z or 10m")
     }

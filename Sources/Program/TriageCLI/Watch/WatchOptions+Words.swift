@@ -29,7 +29,7 @@ extension WatchOptions {
       }
       tail = Int(text)
     }
-    since = words["--since"]
+    since = words.engineSince(environment)
     if let text = words["--for"] {
       guard let seconds = WaitTime.seconds(text) else {
         throw UsageError("--for must be a duration such as 90s, 10m or 2h")
@@ -37,7 +37,7 @@ extension WatchOptions {
       duration = seconds
     }
     if let text = words["--until"] {
-      guard let time = Timestamp(rfc3339: text) else {
+      guard let time = TimeBound(text, in: words.zone ?? .utc)?.fixedTimes?.upperBound else {
         throw UsageError("--until must be a time such as 2026-01-02T03:04:05Z")
       }
       until = time

@@ -171,6 +171,6 @@ struct IncidentEndings {
   /// A time of day, with its date unless that is the incident's.
   private func clock(_ time: Timestamp, in incident: Incident) -> String {
     let isSameDay = incident.until.map(Phrase.day) == Phrase.day(time)
-    return (isSameDay ? Phrase.timeOfDay(time) : Phrase.clock(time)) + " UTC"
+    return isSameDay ? Phrase.zonedTime(time) : Phrase.zonedClock(time)
   }
 }

@@ -30,7 +30,7 @@ struct Fault {
     /// How often the log has it: `59 times, last at 01:58:30 UTC`; nil for a single line.
     var frequency: String? {
       guard let extent = group?.extent, extent.count > 1 else { return nil }
-      let last = extent.last.time.map { "\(Phrase.clock($0).dropFirst(11)) UTC" }
+      let last = extent.last.time.map(Phrase.zonedTime)
       let count = (group?.isPartial == true ? "at least " : "") + Phrase.number(extent.count)
       return
         "\(count) times, last at \(last ?? "line \(max(extent.last.line, evidence.line ?? 0))")"

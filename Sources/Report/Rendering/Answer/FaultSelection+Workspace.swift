@@ -51,7 +51,7 @@ extension TriageReport {
     // The name of a bundle's own file does not say what it holds.
     let isOfEngine = evidence.line == nil && !evidence.source.hasPrefix("logs/")
     guard isLive else { return evidence.location + (isOfEngine ? " (\(source))" : "") }
-    return source + (evidence.time.map { ", \(Phrase.clock($0).dropFirst(11)) UTC" } ?? "")
+    return source + (evidence.time.map { ", \(Phrase.zonedTime($0))" } ?? "")
   }
 
   /// The report with the origin of each file of a running stack in place of its name.

@@ -41,7 +41,7 @@ struct IncidentFacts {
       return sentence
     }
     let word = Self.eventRules.contains(status.basis) ? "at" : "since"
-    return "\(sentence) (\(word) \(Phrase.timeOfDay(time)) UTC)"
+    return "\(sentence) (\(word) \(Phrase.zonedTime(time)))"
   }
 
   /// What ``sizes`` counts.
@@ -57,7 +57,7 @@ struct IncidentFacts {
     let faults = incident.byFault
     let sentences = faults.prefix(Self.maxFaults).compactMap { fault -> String? in
       guard let outage = fault.outage else { return nil }
-      let since = outage.first.map { time in "Since \(Phrase.timeOfDay(time)) UTC, " } ?? ""
+      let since = outage.first.map { time in "Since \(Phrase.zonedTime(time)), " } ?? ""
       let size = since + fault.extent.joined(separator: ". ")
       guard faults.count > 1, let error = outage.line?.evidence.text else { return size }
       return "\(size): \(DecidingWords.of(error, keywords: [], width: Self.errorWidth))"

@@ -14,7 +14,7 @@ struct UnnamedLog {
 
   private static let subject = "the container"
   /// The words after which a fact names a service; elsewhere the name may be an ordinary word.
-  private static let prepositions: Set<String> = ["to", "of", "by", "UTC,"]
+  private static let prepositions: Set<String> = ["to", "of", "by"]
 
   init(in report: TriageReport) {
     let services = report.assessment.services.map(\.name)
@@ -43,7 +43,8 @@ struct UnnamedLog {
   func named(inFact fact: String) -> String {
     replacingName(in: fact, with: Self.subject) { before in
       let isQuoted = before.contains { word in word.hasSuffix(":") }
-      return !isQuoted && before.last.map(Self.prepositions.contains) ?? true
+      let followsTime = before.count == 3 && before.first == "Since"
+      return followsTime || !isQuoted && before.last.map(Self.prepositions.contains) ?? true
     }
   }
 

@@ -54,7 +54,7 @@ enum ViewOptions {
   }
 
   private static func word(_ time: Timestamp) -> String {
-    "\(Phrase.day(time))T\(Phrase.timeOfDay(time))Z"
+    time.description.prefix(19) + "Z"
   }
 
   /// Words that all records of a group have, and no other error of its service.

@@ -20,7 +20,7 @@ struct HTMLActivity {
     }
     let legend =
       "Grey: requests or jobs (log lines if there are none). Red: failures. Brown: other errors, and durations. Shaded: an incident. "
-      + "Dashed: a start. Times are in UTC, and each row has its own scale."
+      + "Dashed: a start. Times are in \(chart.zone), and each row has its own scale."
       + (folded.map { " Not shown: \($0)." } ?? "")
     return chart.lanes.map { traffic(of: $0) + durations(of: $0) + slowRoutes(of: $0) }.joined()
       + "<div class=\"lane\"><div>\(ticks.joined())</div></div>\n"

@@ -31,7 +31,7 @@ struct ActivityFigure: Figure {
   }
 
   private var period: String {
-    table.since.map { "since \(Phrase.clock($0).dropFirst(11)) UTC" } ?? "in the whole log"
+    table.since.map { "since \(Phrase.zonedTime($0))" } ?? "in the whole log"
   }
 
   private func chart(width: Int) -> ActivityChart? {
@@ -63,7 +63,7 @@ struct ActivityFigure: Figure {
     let indent = names + 2 + chartWidth
     let axis = chart.map {
       $0.ends.first + blanks(chartWidth - 2 - $0.ends.first.count - $0.ends.last.count)
-        + $0.ends.last + "  UTC"
+        + $0.ends.last + "  " + $0.zone
     }
     var lines = [
       Inline(Wrapping.cut(blanks(names + 2) + (axis ?? period), width: width), .faint)

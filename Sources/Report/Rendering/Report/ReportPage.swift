@@ -262,7 +262,7 @@ extension StackIdentity {
     let engine = engineVersion ?? (project == nil ? nil : "of unknown version")
     let facts: [Inline?] = [
       project.map { "Project \(code: $0)" }, host.map { "Host \(code: $0)" },
-      time.map { "Observed at \(Phrase.clock($0)) UTC" }, engine.map { "Docker \($0)" },
+      time.map { "Observed at \(Phrase.zonedClock($0))" }, engine.map { "Docker \($0)" },
     ]
     let users = Dictionary(grouping: images.keys.sorted()) { images[$0] ?? "" }
     var list = users.sorted { $0.key < $1.key }.prefix(Self.maxImages).map {

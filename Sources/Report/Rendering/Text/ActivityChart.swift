@@ -91,6 +91,12 @@ struct ActivityChart {
 
   var ends: (first: String, last: String) { (label(first), label(last)) }
 
+  /// The time zone of the axis; both names if the clocks change within it.
+  var zone: String {
+    let (start, end) = (Phrase.zone(first), Phrase.zone(last))
+    return start == end ? start : "\(start)/\(end)"
+  }
+
   /// A time on the axis, with its day where the axis is longer than one.
   func label(_ time: Timestamp) -> String {
     let (clock, length) = (Phrase.clock(time), last.seconds(since: first))

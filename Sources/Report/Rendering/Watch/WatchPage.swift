@@ -17,9 +17,9 @@ package struct WatchPage: Sendable {
     self.showsStatus = showsStatus
   }
 
-  /// `10:27:03`, UTC; blanks without a time.
+  /// `10:27:03`; blanks without a time.
   package static func clock(_ time: Timestamp?) -> String {
-    time.map { String($0.description.dropFirst(11).prefix(8)) } ?? blanks(8)
+    time.map(Phrase.timeOfDay) ?? blanks(8)
   }
 
   /// One finding, with the line that shows it.

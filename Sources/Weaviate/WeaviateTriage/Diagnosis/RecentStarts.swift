@@ -76,7 +76,8 @@ struct RecentStarts {
       now.seconds(since: created) < Self.emptyStartNoticeSeconds
     else { return nil }
     let names: String = containers.map(\.service).sorted().listed(max: 5)
-    return "Warning: \(names) started empty after being recreated at \(Phrase.clock(created)) UTC. "
+    return
+      "Warning: \(names) started empty after being recreated at \(Phrase.zonedClock(created)). "
       + "Any earlier data is missing; look for it on its earlier volume or folder, or in a backup."
   }
 
