@@ -197,7 +197,7 @@ let package = Package(
       "Causes/Remedies",
       [
         "Basics", "Builds", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch",
-        "Diagnosis", "Docker", "FileMismatches", "Findings", "Health", "StackModel",
+        "Diagnosis", "Docker", "FileMismatches", "Findings", "Health", "StackModel", "YAML",
       ]),
     module(
       "Causes/CauseSources",
@@ -332,7 +332,8 @@ let package = Package(
     tests(
       "Causes/RemediesTests",
       [
-        "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker", "Findings",
+        "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
+        "Findings",
         "Remedies", "StackModel", "YAML",
       ]),
     tests(

@@ -54,9 +54,12 @@ rules:
   - match: "The configured Argon2 PHC in `ADMIN_TOKEN` is invalid: '{}'"
     class: setting-invalid
     object: ADMIN_TOKEN
-    meaning: Compose has read the dollar signs of the hash as variables.
-    fix: Double each $ in the compose file, or put the token in an env file in single quotes.
+    meaning: The dollar signs of the hash were read as variables.
+    fix: Put the token in single quotes, so that nothing replaces a $. In a compose file, double each $ instead.
     source: dani-garcia/vaultwarden src/config.rs @1.37.2
+    examples:
+      match:
+        - "The configured Argon2 PHC in `ADMIN_TOKEN` is invalid: 'salt invalid: value too short'"
   - match: 'All Duo options need to be set for global Duo support'
     class: setting-missing
     object: DUO_*

@@ -48,7 +48,7 @@ rules:
     class: setting-invalid
     object: PASSWORD
     meaning: Version 14 accepts only a password hash.
-    fix: Generate a hash with the image's wgpw command and write each $ as $$ in the compose file.
+    fix: Generate a hash with the image's wgpw command. In a compose file, write each $ as $$.
     versions: "14"
     source: wg-easy/wg-easy src/lib/Server.js @v14.0.0
     examples:

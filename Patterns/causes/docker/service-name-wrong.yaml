@@ -39,7 +39,7 @@ next-check:
   command: "docker ps --all --format '{{.Names}} {{.Status}}'"
   why: 'this command lists the existing containers'
 remedy:
-  title: 'Use the name of the service'
+  title: 'Correct the host name'
   steps:
     - do: 'In the settings of {service}, replace the unknown host name with the name of a service or container'
     - do: 'Recreate {service}'

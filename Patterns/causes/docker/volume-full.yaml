@@ -55,8 +55,8 @@ remedy:
   title: 'Free disk space or enlarge the volume'
   danger:
     - text: >-
-        Do not delete database files or volumes by hand. `docker compose down -v` and `docker volume
-        prune` destroy data.
+        Do not delete database files or volumes by hand. `docker volume prune` destroys data. So
+        does `docker compose down -v`.
     - when: [compose/volume-size-small]
       text: >-
         Stop all clients before the backup: later writes are lost when the volume is recreated.

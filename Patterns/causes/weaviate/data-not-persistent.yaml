@@ -32,7 +32,7 @@ remedy:
   title: Save what is left, and put the data path on the volume
   danger:
     - text: >-
-        Do not recreate a container before you have saved its data: Compose deletes the old
+        Do not recreate a container before you have saved its data: that deletes the old
         container and the data in it.
   apply-fixes-of:
     - compose/weaviate/data-path-not-on-volume

@@ -16,8 +16,8 @@ risk-when:
   - finding: compose/weaviate/raft-expect-low
     explanation: >-
       Only {compose/weaviate/raft-expect-low:expect} of the {compose/weaviate/raft-expect-low:listed} nodes in
-      RAFT_JOIN can vote for a leader, which limits failover; RAFT_BOOTSTRAP_EXPECT sets that number (1 if unset),
-      and `logtriage compose check` shows where to change it.
+      RAFT_JOIN can vote for a leader, which limits failover; RAFT_BOOTSTRAP_EXPECT sets that number (1 if unset).
+      `logtriage compose check` shows where to change it.
   - finding: weaviate/api/one-voter
     explanation: >-
       Only {weaviate/api/one-voter:voters} can vote for a leader. While it is down, schema changes

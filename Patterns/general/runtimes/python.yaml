@@ -266,8 +266,8 @@ rules:
     title: The program asks for input, but the container has none
     meaning: The standard input of a container is closed unless it is started interactively.
     fix: >-
-      Start it with `docker run -it` or `docker compose run`, or set stdin_open: true and tty: true. For unattended
-      runs, pass the answer as an option or a variable.
+      Start it with `docker run -it`. With Compose, use `docker compose run`, or set stdin_open: true and tty: true. For
+      unattended runs, pass the answer as an option or a variable.
     examples:
       match:
         - 'EOFError: EOF when reading a line'

@@ -11,17 +11,23 @@ struct UnreachedContainer: CauseSource {
   let stack: ObservedStack
 
   func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    guard stack.model.site.deployer == .run else { return [] }
+    guard !stack.model.site.usesCompose else { return [] }
     return incidents.compactMap(candidate)
   }
 
   private func candidate(for symptoms: IncidentSymptoms) -> Candidate? {
     let name = symptoms.root
     guard let client = stack.container(of: name), let line = stack.decisive[name],
-      line.failureClass == .nameNotResolved, !client.sharesNamespace,
-      let host = line.objects.first(where: { Endpoint(host: $0).isPlainName })
+      line.failureClass == .nameNotResolved, !client.sharesNamespace
     else { return nil }
     let connections = stack.model.service(named: name).map(stack.model.connections(of:)) ?? []
+    // Many errors do not say which name they are about, but the settings may have only one.
+    let configured = Set(connections.map(\.endpoint.host))
+    let stated = line.objects.filter { object in line.evidence.text.contains(object) }
+    let hosts = stated.isEmpty && configured.count == 1 ? Array(configured) : stated
+    guard let host = hosts.first(where: { host in Endpoint(host: host).isPlainName }) else {
+      return nil
+    }
     let connection = connections.first { connection in connection.endpoint.host == host }
     guard
       let meant = MeantContainer(

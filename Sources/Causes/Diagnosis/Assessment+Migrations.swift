@@ -13,7 +13,8 @@ extension Assessment {
 
   /// Whether the services work, as far as waiting longer could show.
   package var isWorking: Bool {
-    [.healthy, .recovered].contains(verdict) || pendingMigrations != nil && !isBroken
+    [.healthy, .recovered].contains(verdict)
+      || (pendingMigrations != nil || hasUnopenedPort) && !isBroken
   }
 
   /// Turns a good verdict into UNKNOWN, with exit status 0, if some services report unapplied migrations.

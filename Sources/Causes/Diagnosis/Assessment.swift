@@ -42,6 +42,8 @@ package struct Assessment: Equatable, Sendable {
   package var summarized: [String] = []
   /// The services that have not finished starting.
   package var starts: StackStarts = StackStarts()
+  /// Whether only a published port that nothing has opened prevents a good verdict.
+  package var hasUnopenedPort: Bool = false
   /// What to do about an `UNKNOWN` whose reason is known; it quotes nothing of the input.
   package var nextStep: String?
 

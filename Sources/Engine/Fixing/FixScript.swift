@@ -36,12 +36,9 @@ package struct FixScript {
     let chosen = diagnosis.leadingRemedies.first { hindrance(toRemedy: $0) == nil }
     var parts: [[String]] = []
     if let chosen {
-      let folder = ShellWord.quoted(ProjectLabels(diagnosis.containers).folder)
-      parts.append([
-        "{   # read as a whole, so that no command takes the script for its input",
-        folder.map { "cd \($0) || exit" } ?? "# Run this in the folder of the compose file.",
-        "set -e   # each step relies on the one before it",
-      ])
+      parts.append(
+        ["{   # read as a whole, so that no command takes the script for its input"] + folderLines
+          + ["set -e   # each step relies on the one before it"])
       let remedy = diagnosis.assessment.remedies[chosen]
       let warning = remedy.isFinal ? nil : remedy.effect.warning.map { Self.comment($0) }
       // Unlike `patch`, `logtriage edit` leaves a record for `--undo`. It also writes in place,
@@ -71,9 +68,23 @@ package struct FixScript {
     return Self.joined(Array(parts.joined(separator: [""])))
   }
 
+  /// What leads to the project's folder; containers of `docker run` have none.
+  private var folderLines: [String] {
+    guard Site(diagnosis.containers).usesCompose else { return [] }
+    let folder = ShellWord.quoted(ProjectLabels(diagnosis.containers).folder)
+    return [folder.map { "cd \($0) || exit" } ?? "# Run this in the folder of the compose file."]
+  }
+
   /// The steps of one remedy, as `fix --apply` shows them; its concerns come with the question.
   package func plan(ofRemedy index: Int) -> String {
     Self.joined(lines(ofRemedy: index, isRun: true, showsConcerns: false))
+  }
+
+  /// What is known, in place of steps that nobody has reviewed; the script fails.
+  package var interruption: String {
+    Self.joined(
+      Self.comment("INTERRUPTED: \(diagnosis.shown.summary)")
+        + Self.failure("Nothing was changed. Run \(fixCommand) again."))
   }
 
   /// All remedies as comments, for `fix --apply` when it refuses and gives its own reasons.

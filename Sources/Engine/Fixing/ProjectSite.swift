@@ -33,7 +33,7 @@ package struct ProjectSite {
       LocalProjectFiles(labels) == nil
     {
       let site = Site(containers)
-      let reason = site.reasonWithoutFiles ?? "Compose did not create these containers"
+      let reason = site.reasonWithoutFiles ?? "these containers have none"
       throw FixFailure(
         reason: "--apply needs the project's files, and \(reason). Without --apply, logtriage fix "
           + "prints the steps; settings are changed in \(site.settingsPlace)", kind: .usage)

@@ -157,6 +157,8 @@ package struct Workspace: Codable, Equatable, Sendable {
   package var isOfSavedLog: Bool?
   /// In a bundle: what was still open about a repair that `fix --apply` could not verify.
   package var unverifiedRepair: String?
+  /// In a redacted bundle: the variables whose password Compose has shortened.
+  package var cutAtDollar: [CutPassword.Location]?
 
   package init(folder: String) { self.folder = folder }
 

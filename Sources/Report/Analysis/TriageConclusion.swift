@@ -68,6 +68,8 @@ package struct TriageConclusion {
     PastIncidents(stack).complete(&report)
     report.assessment.notePendingMigrations(
       of: services.filter(\.hasPendingMigrations).map(\.name))
+    report.assessment.noteUnopenedPorts(
+      services.reduce(into: [:]) { ports, service in ports[service.name] = service.unopenedPort })
     report.novelty = novelty?.summary
     if let selection = evidence.selection { report.restrict(to: selection) }
     var outcome = outcome(report, of: stack, assessed, causes.diagnosis, advice)
@@ -100,7 +102,7 @@ package struct TriageConclusion {
         engine.pathFindings(for: matched) + stack.model.connectionFindings(for: findings)
       return related + stack.model.checkFindings(for: findings + related)
         + stack.model.firstStartFindings(for: matched)
-        + stack.model.cutPasswordFindings
+        + stack.model.cutPasswordFindings(recorded: evidence.workspace?.cutAtDollar)
         + ProjectModules(in: evidence).findings(for: matched)
         + stack.model.sharedFolderFindings(for: findings + related, saved: saved)
     }

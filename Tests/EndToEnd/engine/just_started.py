@@ -47,6 +47,12 @@ def slow_start() -> None:
         with following(line=f'cd {project.folder} && XDG_STATE_HOME={project.root} "$LOGTRIAGE"') as terminal:
             terminal.expect("waiting for web to start")
             assert "web is still starting" in terminal.interrupt(status=0), terminal.text
+        for command in "fix", "fix --apply --yes":
+            line = f'cd {project.folder} && XDG_STATE_HOME={project.root} "$LOGTRIAGE" {command}'
+            with following(line=line) as terminal:
+                terminal.expect("waiting for web to start")
+                said = terminal.interrupt(status=3)
+                assert "web is still starting" in said and "Nothing was changed" in said, terminal.text
         project.run("touch app/go")
         project.run(VISIT, timeout=30)
         report = project.run(f"{VISIT} && {VISIT} && $LT --wait")
@@ -67,12 +73,15 @@ def plain_containers() -> None:
     """A container's name resolves only on a network that was created for it."""
     with Project("plain", {}) as project:
         db, client = f"{project.name}-db", f"{project.name}-client"
-        connect = "sh -c 'psql -h $PGHOST'"
+        connect = """python3 -c 'import os, socket; socket.gethostbyname(os.environ["PGHOST"])'"""
         try:
             project.run(f"docker run -d --name {db} --init logtriage-lab/postgres:15 sleep 600")
-            project.run(f"docker run --name {client} -e PGHOST={db} {BASE} {connect}", status=2)
+            project.run(f"docker run --name {client} -e PGHOST={db} {BASE} {connect}", status=1)
             report = project.run(f"$LT {client} --width 300", status=1)
             assert f"cannot reach {db}" in report and "docker network create" in report, report
+            assert "ompose" not in report, report
+            project.run(f"docker rm {client} && docker run --name {client} {BASE} sh -c ': ${{KEY:?}}'", status=2)
+            report = project.run(f"$LT {client}", status=1)
             assert "ompose" not in report, report
         finally:
             project.run(f"docker rm -f {db} {client}")

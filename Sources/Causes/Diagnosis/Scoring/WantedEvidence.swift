@@ -1,4 +1,5 @@
 import StackModel
+import Docker
 import Findings
 import Health
 
@@ -16,9 +17,9 @@ struct WantedEvidence {
       )
     }
     if !base.inputs.contains("logs") {
-      return check(
-        "docker compose logs -t --tail 10000",
-        "no log was given; the logs say why a container failed")
+      return logCommand.map { command in
+        check(command, "no log was given; the logs say why a container failed")
+      }
     }
     if !base.inputs.contains("inspect") {
       return check(
@@ -32,7 +33,8 @@ struct WantedEvidence {
         "\(curl)/cluster/statistics; \(curl)/nodes?output=verbose",
         "logs do not show how each node sees the cluster")
     }
-    if !base.inputs.contains("compose") {
+    // Without files, the containers themselves have shown their settings.
+    if !base.inputs.contains("compose"), site.usesCompose, site.hasFiles {
       return check(
         "docker compose config", "settings that contradict each other show in the compose file only"
       )
@@ -40,12 +42,29 @@ struct WantedEvidence {
     // Events do not explain the errors of a service that runs.
     let isRootUp =
       base.health.incidents.first.flatMap { base.health.services[$0.root] }?.isDown == false
-    if !base.inputs.contains("events"), !isRootUp {
+    if !base.inputs.contains("events"), !isRootUp, !hasExitedByItself {
       return check(
         "docker events --since 24h --until 0s --format '{{json .}}'",
         "who stopped, killed or disconnected a container, and when, is in the events only")
     }
     return nil
+  }
+
+  private var site: Site { base.stack.site }
+
+  private var root: DeployedService? {
+    base.health.incidents.first.flatMap { incident in base.stack[incident.root] }
+  }
+
+  /// Whether the failing container has ended with an error status that no signal gives.
+  private var hasExitedByItself: Bool {
+    root?.inspection.map { container in (1...128).contains(container.state.exitCode) } ?? false
+  }
+
+  private var logCommand: String? {
+    guard !site.usesCompose else { return "docker compose logs -t --tail 10000" }
+    let container = (root ?? base.stack.services.first)?.container.flatMap(ShellWord.quoted)
+    return container.map { name in "docker logs -t --tail 10000 \(name)" }
   }
 
   private func check(_ command: String, _ why: String) -> NextCheck {

@@ -19,7 +19,10 @@ extension ProjectAdvice {
     let changes =
       (meant.sharesNetwork ? [] : ["with --network \(network)"])
       + (meant.isNamed ? [] : ["with the host \(server) in place of \(host), if that is meant"])
-    steps.append(Remedy.Step("Recreate \(client) " + changes.joined(separator: " and ")))
+    var recreation = Remedy.Step("Recreate \(client) " + changes.joined(separator: " and "))
+    // The operation brings the warning about anonymous volumes.
+    recreation.operations = [stack.operation(.recreate(.named), on: client)]
+    steps.append(recreation)
     let exposure = "On \(network), \(client) and all containers there can reach each other."
     let joinsOthers = !meant.sharesNetwork && !meant.networks.isEmpty
     return Remedy(steps, danger: joinsOthers ? exposure : nil)

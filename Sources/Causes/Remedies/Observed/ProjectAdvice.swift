@@ -7,7 +7,7 @@ package import StackModel
 
 /// The remedies for what a project's files, its containers and their changes show directly.
 package struct ProjectAdvice {
-  private let stack: Deployment
+  let stack: Deployment
   /// `docker compose` with the project's options; empty if they are not known.
   private let composeWords: [String]
   /// Whether the project has no container yet, so that a start can replace none.

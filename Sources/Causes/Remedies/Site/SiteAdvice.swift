@@ -23,6 +23,14 @@ package struct SiteAdvice {
     for (index, risk) in written.risks.enumerated() {
       result.risks[index].command = risk.command.map(commands.rewritten)
     }
+    if let wording = SiteWording(at: site) {
+      result.causes = result.causes.map(wording.reworded)
+      result.guesses = result.guesses.map(wording.reworded)
+      result.nextCheck?.why = wording.reworded(written.nextCheck?.why ?? "")
+      for (index, risk) in written.risks.enumerated() {
+        result.risks[index].explanation = wording.reworded(risk.explanation)
+      }
+    }
     if let check = written.nextCheck {
       let command = commands.rewritten(check.command)
       result.nextCheck?.command =
@@ -33,6 +41,7 @@ package struct SiteAdvice {
 
   package func adapted(_ written: Remedy) -> Remedy {
     var remedy = site.hasFiles ? written : withoutFiles(written)
+    remedy = SiteWording(at: site)?.reworded(remedy) ?? remedy
     remedy.obstacles += SiteObstacles(stack: stack, model: model).obstacles(to: remedy)
     remedy.steps = remedy.steps.map(commands.rewritten)
     remedy.trials = remedy.trials.map(adapted)

@@ -29,11 +29,33 @@ struct ProductFix {
 
   /// The text with its commands left in it, so that no script runs them.
   func sentence(_ scope: StepScope) -> String {
+    guard scope.stack.site.usesCompose else { return sentenceWithoutCompose(scope) }
     let texts = parts.enumerated().map { index, part in
       index.isMultiple(of: 2)
         ? Self.prose(part, scope) : Self.command(part, scope) ?? Self.withCapitalNames(part)
     }
     return texts.joined(separator: "`")
+  }
+
+  /// The text with the commands of the engine in place of those of Compose.
+  private func sentenceWithoutCompose(_ scope: StepScope) -> String {
+    var needsOptions = false
+    let texts = parts.enumerated().map { index, part -> String in
+      guard !index.isMultiple(of: 2) else { return Self.prose(part, scope) }
+      var template = part
+      switch PlainCommand(part) {
+      case .newContainer?: return "run it anew, with every volume that it has now"
+      case .template(let plain)?:
+        template = plain
+        needsOptions = needsOptions || plain.contains(PlainCommand.ownOptions)
+      case nil: break
+      }
+      return "`\(scope.command(template) ?? Self.withCapitalNames(template))`"
+    }
+    let text = texts.joined()
+    guard needsOptions else { return text }
+    return text + (text.hasSuffix(".") ? "" : ".")
+      + " For \(PlainCommand.ownOptions), write the container's own -e and --network options."
   }
 
   private static func command(_ text: String, _ scope: StepScope) -> String? {

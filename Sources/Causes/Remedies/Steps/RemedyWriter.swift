@@ -79,6 +79,10 @@ struct RemedyWriter {
   private static func gatheringStep(for missing: [String], _ scope: StepScope) -> Remedy.Step {
     let names = missing.map { $0.replacing("-", with: " ") }.joined(separator: ", ")
     let why = "The steps stop services and move data, so none is given while this is not known: "
+    guard scope.stack.site.usesCompose else {
+      return Remedy.Step(
+        "Run logtriage with the names of all containers of the stack", why: why + names + ".")
+    }
     guard let file = scope.stack.composeFile, let command = scope.command("{compose} ps --all")
     else {
       return Remedy.Step(

@@ -142,7 +142,10 @@ package struct StepWriter {
     -> String
   {
     let list = changes.map { change in
-      change.value.map { "set \(change.service).\(change.path) to \($0)" }
+      if !stack.site.usesCompose, let option = change.runOption {
+        return "give \(change.service) the option \(option)"
+      }
+      return change.value.map { "set \(change.service).\(change.path) to \($0)" }
         ?? "take out \(change.service).\(change.path)"
     }.joined(separator: ", ")
     let place = stack.site.hasFiles ? stack.composeFile : stack.site.settingsPlace

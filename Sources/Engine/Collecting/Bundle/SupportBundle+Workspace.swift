@@ -77,6 +77,10 @@ extension SupportBundle {
       {
         buildFiles.append(output)
       }
+      if isRedacted {
+        let cut = Stack(local.project).cutPasswords.map(\.location)
+        workspace.cutAtDollar = cut.isEmpty ? nil : cut
+      }
       memory = StackMemory(survey, workspace, rules: knowledge?.value.index)
       workspace.difference = memory?.difference
     }

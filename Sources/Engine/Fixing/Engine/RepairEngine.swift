@@ -209,6 +209,8 @@ package final class RepairEngine {
       if !further.isEmpty, try !user.agrees(to: trial, in: site.name) { break }
       let prepared = try prepare(trial)
       site.holdSignals()
+      // Ctrl-C is held since the wait for a start, or since an earlier attempt.
+      guard !site.isInterrupted else { return (RepairResult(.interrupted), nil) }
       if !trial.effect.isNamedByError, let restart = prepared.restart(without: restarted) {
         restarted.formUnion(restart.activated)
         let counted = countedStores

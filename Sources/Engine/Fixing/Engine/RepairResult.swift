@@ -59,7 +59,7 @@ package struct RepairResult: Sendable {
   /// What later reports cannot learn from the logs: a confirmation, or a successful migration.
   var resolutions: [StackHistory.Resolution] = []
 
-  init(_ outcome: Outcome, _ sentences: [String] = [], continuation: String? = nil) {
+  package init(_ outcome: Outcome, _ sentences: [String] = [], continuation: String? = nil) {
     (self.outcome, self.sentences, self.continuation) = (outcome, sentences, continuation)
   }
 }

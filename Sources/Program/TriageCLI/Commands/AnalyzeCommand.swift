@@ -6,6 +6,7 @@ import Fixing
 import Intake
 import Live
 import Monitoring
+import Platform
 import ReportModel
 import Rules
 import Templates
@@ -203,8 +204,7 @@ struct AnalyzeCommand: Command {
   func reading(
     of stack: RunningStack, history: ProjectHistory? = nil, awaitsStart: Bool, _ terminal: Terminal
   ) throws -> BundleReading {
-    // After Ctrl-C, nobody wants to wait for a model.
-    let last = try terminal.afterStart(isAwaited: awaitsStart, reportsAtInterruption: ask == nil) {
+    let last = try terminal.afterStart(isAwaited: awaitsStart, reportsAtInterruption: true) {
       try look(at: stack, history: history, $0)
     }
     var reading = last.reading
@@ -254,6 +254,8 @@ struct AnalyzeCommand: Command {
     }
   }
 
+  private var isLive: Bool { if case .running = input { true } else { false } }
+
   /// Writes the report of some paths; without any, that of running containers.
   func deliver(_ reading: BundleReading, of paths: [String] = [], _ terminal: Terminal) -> Outcome {
     var options = options
@@ -270,7 +272,9 @@ struct AnalyzeCommand: Command {
     var notice = note.map { sentence in "note: \(SanitizedText.line(sentence))\n" } ?? ""
     // A person reads it before the wait for the model.
     if terminal.errorsAreTerminal { CommandLineProgram.writeError(exchange(&notice, with: "")) }
-    let answered = ask?.addingProposal(to: briefed, terminal) ?? briefed
+    // Ctrl-C ends a followed pipe before its report; on a live stack it also ends the wait for a model.
+    let answered =
+      ask?.addingProposal(to: briefed, terminal) { isLive && Interruption.isRequested } ?? briefed
     var outcome = delivery.outcome(answered, knowledge, terminal)
     outcome.errors += notice
     return outcome

@@ -64,14 +64,21 @@ struct AskOptions: Sendable {
   }
 
   /// The reading with the program's proposal, or with one line on why there is none.
-  func addingProposal(to analysed: BundleReading, _ terminal: Terminal) -> BundleReading {
+  func addingProposal(
+    to analysed: BundleReading, _ terminal: Terminal, isInterrupted: @escaping () -> Bool
+  ) -> BundleReading {
     var reading = analysed
+    guard !isInterrupted() else {
+      reading.outcome.notices.append("--ask: the wait was interrupted, so the model was not asked")
+      return reading
+    }
     guard reading.outcome.report.listsErrors else {
       reading.outcome.notices.append("--ask: the input shows no error, so the model was not asked")
       return reading
     }
     do {
-      reading.outcome.report.proposal = try dialogue(terminal).proposal(about: analysed)
+      reading.outcome.report.proposal = try dialogue(terminal, isInterrupted: isInterrupted)
+        .proposal(about: analysed)
     } catch {
       reading.outcome.notices.append("--ask: " + SanitizedText.line(error.reason))
     }

@@ -76,6 +76,9 @@ struct FixCommand: Command {
     let session = FixSession(source, commandContext)
     try session.chooseProposer(words)
     let diagnosis = try source.firstDiagnosis()
+    guard !commandContext.isInterrupted() else {
+      return session.concludeInterruption(of: diagnosis, isScript: !words.has("--apply"))
+    }
     guard words.has("--apply") else {
       let isKnown = !diagnosis.shown.remedies.isEmpty || !diagnosis.isBroken
       let status: ExitStatus = isKnown ? .nothingFound : .found

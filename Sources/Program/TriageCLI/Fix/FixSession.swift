@@ -158,6 +158,16 @@ final class FixSession: RepairUser {
 
   // MARK: Output
 
+  /// Says what is known after Ctrl-C has ended the wait for a start; a script gets only comments.
+  func concludeInterruption(of diagnosis: FixDiagnosis, isScript: Bool)
+    -> CommandLineProgram.Outcome
+  {
+    let known = diagnosis.shown.summary
+    guard isScript else { return conclude(RepairResult(.interrupted, [known])) }
+    let script = FixScript(diagnosis, fixCommand: source.commandLine).interruption
+    return (script, "", ExitStatus.incomplete.rawValue)
+  }
+
   /// Prints the last word on a repair.
   func conclude(_ result: RepairResult) -> CommandLineProgram.Outcome {
     let text = result.sentences.joined(separator: "\n")

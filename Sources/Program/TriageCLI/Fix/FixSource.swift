@@ -105,9 +105,11 @@ struct FixSource {
   }
 
   /// The diagnosis with which `fix` begins; after a repair, the output of an earlier build says nothing.
+  ///
+  /// Ctrl-C ends only its wait for a start, so the caller has to ask whether that was pressed.
   func firstDiagnosis() throws(FixFailure) -> FixDiagnosis {
-    let diagnosis = try diagnose(isReviewed: true, adding: buildLogs)
-    if hasProposer, diagnosis.isBroken { return diagnosis }
+    let diagnosis = try diagnose(isReviewed: true, holdsInterruption: true, adding: buildLogs)
+    if hasProposer && diagnosis.isBroken || Interruption.isRequested { return diagnosis }
     let hasEdit = diagnosis.assessment.remedies.contains { remedy in !remedy.files.isEmpty }
     guard needsContainers, diagnosis.containers.isEmpty, !hasEdit else { return diagnosis }
     throw FixFailure(
@@ -118,9 +120,10 @@ struct FixSource {
   /// Analyses the input; the review asks the engine what the remedies would change besides.
   ///
   /// It waits for services that are starting, unless it follows a repair, which watches its own starts.
-  func diagnose(isReviewed: Bool, followsRepair: Bool = false, adding logs: [EvidenceSource] = [])
-    throws(FixFailure) -> FixDiagnosis
-  {
+  func diagnose(
+    isReviewed: Bool, followsRepair: Bool = false, holdsInterruption: Bool = false,
+    adding logs: [EvidenceSource] = []
+  ) throws(FixFailure) -> FixDiagnosis {
     switch input {
     case .paths(let paths):
       let sources = SavedLogProject.sources(paths, terminal.environment)
@@ -129,11 +132,15 @@ struct FixSource {
       stack.allowsExec = allowsExec
       if isReviewed { stack.checkSeconds = Self.checkSeconds }
       var isRunning = true
-      let last = try terminal.afterStart(isAwaited: !followsRepair) {
-        terminal throws(FixFailure) in
+      let last = try terminal.afterStart(
+        isAwaited: !followsRepair, reportsAtInterruption: holdsInterruption
+      ) { terminal throws(FixFailure) in
         let collected = collect(stack, isReviewed: isReviewed, terminal)
         isRunning = (try? collected.get()) != nil
         return try look(at: collected, adding: logs, judgesStarts: !followsRepair, terminal)
+      }
+      if holdsInterruption, Interruption.isRequested {
+        return self.diagnosis(of: last.reading, isRunning: true)
       }
       let diagnosis = diagnosis(
         of: last.reading, isRunning: isRunning, isReviewed: isReviewed && isRunning)

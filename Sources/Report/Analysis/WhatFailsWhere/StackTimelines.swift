@@ -156,6 +156,7 @@ final class StackTimelines {
     for (index, timeline) in timelines.enumerated() where timeline.container != nil {
       var signs = checked[timeline.name] ?? ServiceTimeline.StartSigns()
       signs.isAddressed = addressed.contains(timeline.name)
+      signs.asksOnlyOpenPorts = model.asksOnlyOpenPorts(timeline.name)
       timelines[index].startSigns = signs
     }
   }

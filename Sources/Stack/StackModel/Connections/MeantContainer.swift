@@ -39,7 +39,7 @@ package struct MeantContainer {
         ?? (own.isDatabase && !Self.databaseWords.isDisjoint(with: words))
     }
     func hasSimilarName(_ other: ContainerInspection) -> Bool {
-      other.name == near || !words.isEmpty && Set(KeyWords.of(other.name)).isSuperset(of: words)
+      other.name == near || Self.name(other.name, endsWith: words)
     }
     func isOnNetwork(_ other: ContainerInspection) -> Bool {
       !own.isDisjoint(with: Self.networks(of: other))
@@ -56,6 +56,15 @@ package struct MeantContainer {
     isNamed = !named.isEmpty
     networks = Self.networks(of: meant)
     sharesNetwork = isOnNetwork(meant)
+  }
+
+  /// `shop-postgres-1` and `postgres-db` end with `postgres`, but `postgres-exporter` does not.
+  private static func name(_ name: String, endsWith words: [String]) -> Bool {
+    let own = KeyWords.of(name)
+    guard !words.isEmpty, let range = own.ranges(of: words).last else { return false }
+    return own[range.upperBound...].allSatisfy { word in
+      word.allSatisfy(\.isNumber) || word == "SERVER" || databaseWords.contains(word)
+    }
   }
 
   private static func networks(of container: ContainerInspection) -> [String] {

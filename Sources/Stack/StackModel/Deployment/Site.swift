@@ -57,6 +57,9 @@ package struct Site: Codable, Equatable, Sendable {
     return !isRemote && (virtualMachine != .colima || isInHome)
   }
 
+  /// Whether some kind of Compose creates the containers, even if its files are not here.
+  package var usesCompose: Bool { ![.run, .unraid].contains(deployer) }
+
   /// The engine's program, as the user types it.
   package var client: String { isPodman ? "podman" : "docker" }
 

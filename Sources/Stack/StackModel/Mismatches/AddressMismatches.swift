@@ -1,5 +1,6 @@
 import Basics
 import ComposeFile
+import Docker
 
 /// Compares the host and the port of a connection with the services and their listeners.
 struct AddressMismatches {
@@ -8,7 +9,7 @@ struct AddressMismatches {
   let connection: Connection
 
   private var endpoint: Endpoint { connection.endpoint }
-  private var peerNoun: String { stack.site.deployer == .run ? "container" : "service" }
+  private var peerNoun: String { stack.site.usesCompose ? "service" : "container" }
 
   var mismatch: SettingMismatch? {
     if let server = stack.server(of: connection) {
@@ -39,10 +40,20 @@ struct AddressMismatches {
       (mismatch.server, mismatch.source) = (inactive.name, inactive.evidence(of: "profiles"))
       return mismatch
     }
-    let intended = IntendedServer(for: connection, of: client, in: stack)
+    let intended = IntendedServer(for: connection, of: client, in: stack) ?? meantNeighbour
     return wrongHost(
       .unknownHost, intended, intended?.isSure == true ? .likely : .possible,
       "no \(peerNoun) has this name")
+  }
+
+  /// People put a prefix before the names of plain containers, since those are unique on the host.
+  private var meantNeighbour: IntendedServer? {
+    guard !stack.site.usesCompose, let own = stack.engine.container(of: client.name),
+      let meant = MeantContainer(
+        host: endpoint.host, product: connection.product, of: own,
+        among: stack.engine.inspections.values), meant.sharesNetwork
+    else { return nil }
+    return stack.service(named: meant.container.service).map(IntendedServer.init(byName:))
   }
 
   private var localhost: SettingMismatch? {

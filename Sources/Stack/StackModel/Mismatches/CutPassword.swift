@@ -9,6 +9,14 @@ package struct CutPassword {
   /// The password as it is written; it must reach no output.
   package let intended: String
 
+  /// Which variable it is; a redacted bundle keeps this, since its files no longer show the `$`.
+  package struct Location: Codable, Equatable, Sendable {
+    let service: String
+    let variable: String
+  }
+
+  package var location: Location { Location(service: service, variable: variable.name) }
+
   /// The id of the finding about a server that has stored the shortened password.
   package static let storedID: String = "compose/stored-password-cut"
 }
@@ -33,10 +41,13 @@ extension Stack {
   }
 
   /// `compose/password-cut` for each such password, and a second finding if its server stores it.
-  package var cutPasswordFindings: [Finding] {
-    cutPasswords.flatMap { password in
-      let (name, origin) = (password.variable.name, password.variable.origin)
-      let product = service(named: password.service)?.product
+  ///
+  /// `recorded` has those that were found before the files were redacted.
+  package func cutPasswordFindings(recorded: [CutPassword.Location]?) -> [Finding] {
+    (recorded ?? cutPasswords.map(\.location)).flatMap { password -> [Finding] in
+      let (name, owner) = (password.variable, service(named: password.service))
+      guard let origin = owner?[environment: name]?.origin else { return [] }
+      let product = owner?.product
       // A database reads the variable at its first start, and other servers at each.
       let isStored = product?.logins?.accounts.contains { account in
         product?.isDatabase == true && account.password.contains(name)

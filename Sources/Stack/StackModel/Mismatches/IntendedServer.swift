@@ -9,6 +9,11 @@ struct IntendedServer {
   /// Whether more than its port speaks for it.
   let isSure: Bool
 
+  /// A server of which only the name fits.
+  init(byName service: ComposeService) {
+    (self.service, isOfItsKind, isSure) = (service, false, false)
+  }
+
   init?(for connection: Connection, of client: ComposeService, in stack: Stack) {
     let endpoint = connection.endpoint
     let others = stack.services.filter { $0.name != client.name && $0.networkMode == nil }

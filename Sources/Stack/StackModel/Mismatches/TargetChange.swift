@@ -33,7 +33,7 @@ struct TargetChange {
     switch mismatch.kind {
     case .unknownHost:
       guard !isTypingError else { return nil }
-      guard stack.site.deployer != .run else {
+      guard stack.site.usesCompose else {
         return "No container on its network is called \(wrong). Start or connect it, \(orElse)"
       }
       return "No service is called \(wrong); the stack has \(right). Add \(wrong), or the compose "

@@ -1,3 +1,4 @@
+import ComposeFile
 import Docker
 package import Findings
 
@@ -15,6 +16,23 @@ extension Stack {
   }
 
   // MARK: Ports
+
+  /// Whether a client has connections, and the sockets of each one's server show its port.
+  package func asksOnlyOpenPorts(_ client: String) -> Bool {
+    let own = service(named: client).map(connections(of:)) ?? []
+    return !own.isEmpty
+      && own.allSatisfy { connection in
+        guard let server = server(of: connection), let port = connection.requestedPort else {
+          return false
+        }
+        let replicas = engine.checked.filter { container, _ in container.service == server.name }
+        return !replicas.isEmpty
+          && replicas.allSatisfy { _, check in
+            check.listeners?.contains { socket in socket.port == port && !socket.isLoopback }
+              == true
+          }
+      }
+  }
 
   private static let closedPortOrigins: [String: PortIntent.Origin] = [
     "check/published-port-closed": .publishedPort, "check/healthcheck-port-closed": .healthCheck,

@@ -17,7 +17,24 @@ extension SymptomFacts {
       }
       if stack.runStarts[server] != nil, start.ready == nil { return true }
       return service.startSigns != nil && isJustBefore(readyAt: start.ready)
+        || awaitsNextCheck(of: start)
     }
+  }
+
+  /// Whether a proxy has the right ports, and has missed its server since they started together.
+  ///
+  /// A proxy logs that a server is down once, and corrects that only after some later checks.
+  var precedesOpenPort: Bool {
+    guard service.isProxy, service.startSigns?.asksOnlyOpenPorts == true,
+      symptom.failureClass != .nameNotResolved
+    else { return false }
+    return isOfFirstStartOfStack
+  }
+
+  private func awaitsNextCheck(of start: ServerStart) -> Bool {
+    guard precedesOpenPort, let age = seconds(from: start.ready ?? start.began, to: stack.now)
+    else { return false }
+    return age < (start.ready == nil ? HealthPolicy.maxStartWait : HealthPolicy.startPeriod)
   }
 
   /// Whether it has ended, and came only while a server was starting.
@@ -58,7 +75,9 @@ extension ServiceFacts {
       facts.symptom.kind == .line && facts.symptom.mayMatter && facts.symptom.isAboutPeer
     }
     guard !errors.isEmpty else { return nil }
-    return errors.allSatisfy { facts in facts.awaitsServer || facts.endedWithStartOfServer }
+    return errors.allSatisfy { facts in
+      facts.awaitsServer || facts.endedWithStartOfServer || facts.precedesOpenPort
+    }
   }
 }
 

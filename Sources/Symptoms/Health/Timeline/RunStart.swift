@@ -80,12 +80,23 @@ extension ServiceTimeline {
     package var closedPort: Int?
     /// Whether the settings of another service have its address.
     package var isAddressed: Bool
+    /// Whether each server in its own settings listens on the port that they have for it.
+    package var asksOnlyOpenPorts: Bool = false
+    /// Whether it may serve without a listening socket.
+    package var publishesUDP: Bool = false
 
     package init(checkedAge: Double? = nil, closedPort: Int? = nil, isAddressed: Bool = false) {
       self.checkedAge = checkedAge
       self.closedPort = closedPort
       self.isAddressed = isAddressed
     }
+  }
+
+  /// A published port, if its start is over and neither a socket, a check nor its log shows a server.
+  package var unopenedPort: Int? {
+    guard container?.phase == .running, isListening == false, !isProbed, !hasSignOfLifeInPresentRun
+    else { return nil }
+    return startSigns?.publishesUDP == true ? nil : startSigns?.closedPort
   }
 
   /// When the run that goes on began, by the engine or else by the log.

@@ -1,3 +1,4 @@
+import ComposeFile
 import Docker
 import StackModel
 import Testing
@@ -29,5 +30,23 @@ struct MeantContainerTests {
     let client = try Self.container("api", "shop:1", on: network)
     let found = MeantContainer(host: host, product: nil, of: client, among: others)
     #expect(found?.container.name == meant)
+  }
+
+  @Test(arguments: [
+    ("shop-postgres", true), ("postgres-db-1", true), ("postgres-exporter", false),
+    ("shop-mail", false),
+  ])
+  func aWrongHostGetsTheNeighbourWhoseNameEndsWithIt(name: String, isMeant: Bool) throws {
+    let client = """
+      [{"Id":"api","Name":"/api","Config":{"Image":"shop:1","Env":["DB_HOST=postgres"]},
+      "State":{"Status":"exited"},"NetworkSettings":{"Networks":{"shop":{}}}}]
+      """
+    let all =
+      try ContainerInspection.list(json: Array(client.utf8))
+      + [Self.container(name, "debian:12", on: "shop")]
+    let engine = EngineRecords(inspections: EngineRecords.Sourced(all))
+    let site = Site(all)
+    let stack = Stack(DescribedProject(all, at: site)?.project, engine: engine, site: site)
+    #expect(stack.mismatches.map(\.server) == [isMeant ? name : nil])
   }
 }

@@ -59,6 +59,27 @@ struct RunStartTests {
     #expect(Self.state(of: "api", client, Self.server(listens: false), at: 90) == .failing)
   }
 
+  @Test(arguments: [
+    (true, 30.0, true), (false, 30, false), (true, 90, false),
+  ])
+  func aProxyWithTheRightPortGetsTimeForItsNextCheck(
+    isOpen: Bool, now: Double, isStarting: Bool
+  ) {
+    let proxy = Self.client.logs(.refused(by: "db"), at: [1]).with { timeline in
+      timeline.isProxy = true
+      timeline.startSigns?.asksOnlyOpenPorts = isOpen
+    }
+    let health = MadeTimeline.health([proxy, Self.server()], at: now).services["api"]
+    #expect((health?.status.state == .starting) == isStarting)
+    #expect(health?.missedOnlyStartingServers == isOpen)
+  }
+
+  @Test(arguments: [(false, false, 80), (true, false, nil), (false, true, nil)])
+  func aPortIsUnopenedOnlyWithoutAnySignOfAServer(listens: Bool, isReady: Bool, port: Int?) {
+    let server = Self.server(listens: listens, closedPort: 80).logs(.ready, at: isReady ? [1] : [])
+    #expect(server.made.unopenedPort == port)
+  }
+
   @Test func aStartingServerExcusesNoConnectionToLocalhost() {
     let error = MadeTimeline.Entry.bad("refused", .error, .connectionRefused) {
       $0.namesLoopback = true

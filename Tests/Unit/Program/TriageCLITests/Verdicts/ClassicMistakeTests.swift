@@ -1,5 +1,7 @@
 import Testing
 
+@testable import TriageCLI
+
 /// The mistakes of a first day get their exact cause, and a diff or one command.
 struct ClassicMistakeTests {
   private func exited(_ settings: String, log: String = "", others: String = "") throws -> String {
@@ -86,7 +88,14 @@ struct ClassicMistakeTests {
       log: #"FATAL:  password authentication failed for user "app""#)
     try project.add(
       "db", image: "postgres:16", variables: ["POSTGRES_USER=app", "POSTGRES_PASSWORD=oak"])
-    #expect(project.report().contains("docker/password-cut-at-dollar") == isBlamed)
+    let bundle = project.path + "/../bundle.tar"
+    _ = CollectCommand.run(
+      arguments: ["-f", project.path + "/compose.yaml", "-o", bundle], terminal: project.terminal)
+    let saved = AnalyzeCommand.run(arguments: [bundle], terminal: project.terminal).output
+    for report in [project.report(), saved] {
+      #expect(report.contains("docker/password-cut-at-dollar") == isBlamed, "\(report)")
+    }
+    #expect(try project.shell("grep -q tree7 ../bundle.tar") == 1)
   }
 
   @Test(arguments: [

@@ -1,0 +1,14 @@
+# The option of `docker run` for a setting of Compose. {key} is the rest of the setting's path.
+- {setting: environment, option: '-e {key}={value}'}
+- {setting: ulimits, option: '--ulimit {key}={value}'}
+- {setting: extra_hosts, option: '--add-host {key}:{value}'}
+- {setting: networks, option: '--network {key}'}
+- {setting: volumes, option: '-v {value}'}
+- {setting: ports, option: '-p {value}'}
+- {setting: mem_limit, option: '--memory {value}'}
+- {setting: cpus, option: '--cpus {value}'}
+- {setting: pids_limit, option: '--pids-limit {value}'}
+- {setting: shm_size, option: '--shm-size {value}'}
+- {setting: restart, option: '--restart {value}'}
+- {setting: init, option: --init}
+- {setting: user, option: '--user {value}'}
