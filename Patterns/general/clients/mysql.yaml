@@ -248,3 +248,35 @@ rules:
     examples:
       match:
         - 'ERROR 2026 (HY000): SSL connection error: unknown error number'
+
+  - match:
+      - 'SQLSTATE[HY000] [1045] Access denied for user ''{user}'''
+      - 'real_connect(): (HY000/1045): Access denied for user ''{user}'''
+      - 'ER_ACCESS_DENIED_ERROR: Access denied for user ''{user}'''
+    class: wrong-credentials
+    title: The database refuses the login of {user}
+    meaning: MySQL and MariaDB read their user and password variables only at the first start.
+    fix: >-
+      Give the client the user and password that the database has stored. To use a new password, log in with the old
+      one and run ALTER USER.
+    examples:
+      match:
+        - 'PDOException: SQLSTATE[HY000] [1045] Access denied for user ''till''@''172.18.0.3'' (using password: YES)'
+
+  - match: 'Base table or view not found: 1146 Table ''{table}'' doesn''t exist'
+    class: database-not-prepared
+    title: The table {table} does not exist
+    fix: Check the name of the database in the client's settings, then run the application's migrations.
+    examples:
+      match:
+        - 'PDOException: SQLSTATE[42S02]: Base table or view not found: 1146 Table ''till.sessions'' doesn''t exist'
+
+  - match: 'php_network_getaddresses: getaddrinfo for {host} failed'
+    class: name-not-resolved
+    title: The host name {host} does not resolve
+    fix: >-
+      Use the name of the database service as the host. Check that this service runs and shares a network with the
+      client.
+    examples:
+      match:
+        - 'PDOException: SQLSTATE[HY000] [2002] php_network_getaddresses: getaddrinfo for store failed: Name or service not known'

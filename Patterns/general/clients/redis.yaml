@@ -56,3 +56,13 @@ rules:
     examples:
       match:
         - 'MaxRetriesPerRequestError: Reached the max retries per request limit (which is 20). Refer to "maxRetriesPerRequest" option for details.'
+
+  - match: 'READONLY You can''t write against a read only replica'
+    class: setting-invalid
+    title: A client writes to a Redis replica
+    fix: >-
+      Connect the client to the primary; `redis-cli info replication` on the server names it. If you run no replicas,
+      somebody else may have sent REPLICAOF: check who can reach the port.
+    examples:
+      match:
+        - 'ReplyError: READONLY You can''t write against a read only replica.'

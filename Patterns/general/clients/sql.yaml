@@ -375,3 +375,16 @@ rules:
       match:
         - 'sqlite3.IntegrityError: NOT NULL constraint failed: orders.customer_id'
         - 'psycopg2.errors.NotNullViolation: null value in column "email" of relation "users" violates not-null constraint'
+
+  - match: 'database disk image is malformed'
+    class: data-damaged
+    title: The SQLite database is damaged
+    replaces-data: true
+    fix: >-
+      Stop the container, keep a copy of the database file with its -wal file, and restore a backup. Changes since the
+      backup are lost.
+    examples:
+      match:
+        - 'Error: query failed: database disk image is malformed'
+      no-match:
+        - 'database disk image is malformed: No space left on device'

@@ -207,3 +207,19 @@ rules:
     examples:
       match:
         - 'error during build: Could not resolve entry module "index.html".'
+
+  - match: '[next-auth][error][NO_SECRET]'
+    class: setting-missing
+    title: NextAuth.js has no secret
+    fix: Set NEXTAUTH_SECRET to a long random string.
+    examples:
+      match:
+        - '[next-auth][error][NO_SECRET] https://next-auth.js.org/errors#no_secret'
+
+  - match: '[next-auth][error][CLIENT_FETCH_ERROR]'
+    class: setting-invalid
+    title: NextAuth.js cannot reach its own address
+    fix: Set NEXTAUTH_URL, or NEXTAUTH_URL_INTERNAL, to an address of the application that works inside the container.
+    examples:
+      match:
+        - '[next-auth][error][CLIENT_FETCH_ERROR] https://next-auth.js.org/errors#client_fetch_error fetch failed'

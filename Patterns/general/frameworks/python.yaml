@@ -338,3 +338,12 @@ rules:
     examples:
       match:
         - 'Error: Could not import ''app''.'
+
+  - match: 'cryptography.fernet.InvalidToken'
+    class: wrong-credentials
+    title: Stored data cannot be decrypted with this key
+    meaning: The key differs from the one that encrypted the value, or the value is no Fernet token.
+    fix: If the application's secret or encryption key has changed, put the old one back.
+    examples:
+      match:
+        - 'cryptography.fernet.InvalidToken: the stored value cannot be read'

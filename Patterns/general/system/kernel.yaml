@@ -169,3 +169,11 @@ rules:
     examples:
       match:
         - 'FATAL:zygote_host_impl_linux.cc(127)] No usable sandbox!'
+
+  - match: '<jemalloc>: Unsupported system page size'
+    class: wrong-platform
+    title: The program was built for smaller memory pages than the host's
+    fix: Use a newer image, or a kernel with pages of 4 KiB; `getconf PAGESIZE` shows the host's size.
+    examples:
+      match:
+        - '<jemalloc>: Unsupported system page size'

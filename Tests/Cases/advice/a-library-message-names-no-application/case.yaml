@@ -1,0 +1,9 @@
+# The message of a library or a server has a general fix, whichever applications also have a rule for it.
+- run: logtriage ./prisma.log
+  output:
+    has: ['fix:', database URL]
+    lacks: [linkwarden, PostgreSQL, 'hint:']
+- run: logtriage ./mysql.log
+  output:
+    has: ALTER USER
+    lacks: [bookstack, 'hint:']
