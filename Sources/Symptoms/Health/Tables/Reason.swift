@@ -144,10 +144,17 @@ struct Reason {
     return Reason(outage?.state(of: facts.timeline.name) ?? "", since: outage?.first)
   }
 
+  /// The start of any service may have ended an error, so it says whose start that was.
   static func notRetried(_ facts: ServiceFacts) -> Reason {
-    Reason(
-      "restarted after its last error, and has logged no success since",
-      since: facts.symptoms(.awaitingRetry).compactMap(\.last.time).max())
+    let waiting: [Symptom] = facts.symptoms(.awaitingRetry)
+    let own: [SymptomFacts] = facts.symptomFacts.filter { waiting.contains($0.symptom) }
+    var text = "restarted after its last error, and has logged no success since"
+    if let other = facts.stack.lastStarted, other != facts.timeline.name,
+      own.allSatisfy(\.precedesOnlyStartOfOther)
+    {
+      text = "has logged neither an error nor a success since \(other) started"
+    }
+    return Reason(text, since: waiting.compactMap(\.last.time).max())
   }
 
   static func starting(_ facts: ServiceFacts) -> Reason {

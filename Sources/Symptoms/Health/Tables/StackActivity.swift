@@ -22,6 +22,8 @@ struct StackActivity {
   let crashed: Set<String>
   /// When a service that has not crashed since was last started or got ready.
   let lastStart: Timestamp?
+  /// That service.
+  let lastStarted: String?
   /// The latest start of a working container that its restart policy never restarted.
   let lastStartByHand: Timestamp?
   /// The latest time at which such a container was created, or ended its earlier run.
@@ -76,7 +78,12 @@ struct StackActivity {
     lastStartByHand = neverRestarted.compactMap(\.started).max()
     lastReplacement = neverRestarted.filter { $0.phase == .running }
       .flatMap { [$0.created, $0.finished] }.compactMap { $0 }.max()
-    lastStart = (working.map(\.log.ready?.time) + [lastStartByHand]).compactMap { $0 }.max()
+    let latest: Timestamp? = (working.map(\.log.ready?.time) + [lastStartByHand])
+      .compactMap { $0 }.max()
+    lastStart = latest
+    lastStarted = latest.flatMap { time in
+      working.first { $0.log.ready?.time == time || $0.container?.started == time }?.name
+    }
     readyTimes = working.reduce(into: [:]) { $0[$1.name] = $1.log.ready?.time }
     successes = timelines.map(\.log.successes).max { $0.count < $1.count }?.compactMap(\.time) ?? []
     lastSuccess = timelines.compactMap { $0.log.successes.last?.time }.max()

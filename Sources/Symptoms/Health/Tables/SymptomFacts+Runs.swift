@@ -29,6 +29,12 @@ extension SymptomFacts {
     isBeforeReady || seconds(until: stack.lastStart) ?? 0 > HealthPolicy.sameAttempt
   }
 
+  /// Whether a service was started afterwards, while its own has kept running.
+  var precedesOnlyStartOfOther: Bool {
+    !isBeforeReady && !isOfEarlierRun && seconds(until: service.container?.started) ?? 0 <= 0
+      && seconds(until: stack.lastStart) ?? 0 > 0
+  }
+
   /// Whether the peer that it names got ready afterwards.
   var isBeforePeerReady: Bool {
     guard symptom.kind != .gaveUp, symptom.isAboutPeer || !symptom.isKnown else { return false }
