@@ -23,7 +23,9 @@ requires:
   - [weaviate/api/objects-lost, weaviate/api/whole]
 risk-when:
   - finding: weaviate/shards-emptied
-    explanation: '{weaviate/shards-emptied:loss}'
+    explanation: >-
+      A node started with an empty volume, and some of its shards had no replica. Look for their
+      objects on its old volume, or in a backup.
 remedy:
   title: Restore the objects from old data or a backup, or import them again
   danger:

@@ -60,6 +60,7 @@ remedy:
     - text: >-
         Do not use RAFT_FORCE_ONE_NODE_RECOVERY, and do not empty the volume of a missing node: the
         objects of the other nodes would become unreachable.
+    - text: If they have replicas, do not start them by hand; deleted objects can come back within seconds.
     - text: docker compose start does nothing for a container that was removed.
       when: [weaviate/api/voters-without-service]
   steps:
@@ -82,6 +83,9 @@ remedy:
             CLUSTER_HOSTNAME and its own host port, and must join {service}. List all of them in
             RAFT_JOIN on every node
     - do: Start all nodes, with their volumes as they are
+      why: >-
+        if deletes may have been missed, logtriage cluster up stops the clients until a majority is
+        back and the collections are protected
       command: '{cluster:up}'
     - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
       why: nodes that start together can get each other's old address; they then exit after ten minutes

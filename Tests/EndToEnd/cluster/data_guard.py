@@ -16,6 +16,7 @@ IMAGE = "logtriage-lab/weaviate:1.32.5"
 DATA = "/var/lib/weaviate"
 UP = "$LT cluster up --yes"
 APPLY = "$LT fix --apply --yes --repair-cluster"
+MAKE_BACKUP = "docker compose exec -T db sh -c 'mkdir -p /backups/monday/db && echo {} > /backups/monday/db/backup.json'"
 KEY = "lab-root-key"
 RBAC = {
     "AUTHENTICATION_APIKEY_ENABLED": "true",
@@ -155,7 +156,7 @@ def users_only() -> None:
 
 def keeps_backup(node: Node, reason: str) -> None:
     node.start()
-    node.run("docker compose exec -T db sh -c 'mkdir -p /backups/monday/db && echo {} > /backups/monday/db/backup.json'")
+    node.run(MAKE_BACKUP)
     node.run(node.refusal(reason)[0])
     node.run("sed -i /tmpfs:/d compose.yaml")
     node.edit("    environment:", "      - ./db-backups:/backups\n    environment:")
@@ -170,6 +171,24 @@ def backup_in_the_container() -> None:
 def backup_on_a_tmpfs() -> None:
     with Node("memory", mount=f"store:{DATA}", setting="tmpfs: [/backups]") as node:
         keeps_backup(node, "the backup /backups/monday on a tmpfs")
+
+
+def check_before_compose() -> None:
+    with Node("check", mount=f"store:{DATA}") as node:
+        node.start()
+        recreation = "$LT cluster up --check && docker compose up -d --force-recreate"
+        node.run(f"{recreation} && $LT cluster wait")
+        node.run(MAKE_BACKUP)
+        node.refusal("the backup /backups/monday on no volume", recreation)
+
+
+def check_beside_a_copy() -> None:
+    with Node("others") as node:
+        node.start()
+        node.refusal("the collection Notes", "$LT cluster up --check")
+        node.run("$LT cluster up --check-others")
+        node.run(MAKE_BACKUP)
+        node.refusal("the backup /backups/monday on no volume", "$LT cluster up --check-others")
 
 
 def edited_data_path() -> None:
@@ -197,6 +216,8 @@ CASES = [
     users_only,
     backup_in_the_container,
     backup_on_a_tmpfs,
+    check_before_compose,
+    check_beside_a_copy,
     edited_data_path,
 ]
 require_images()

@@ -49,7 +49,13 @@ extension RepairEngine {
   /// Notes how the files are brought into effect, with the edit and after `--undo`.
   func noteCommands(of remedy: Remedy, in entry: inout FixJournal.Entry) {
     func lines(_ remedy: Remedy) -> [String] {
-      (ContainerOperation.calls(of: remedy.operations, isAbsolute: true) ?? []).map(site.line)
+      // Only its own commands check the data of a cluster's node.
+      let guarded: [String] = remedy.steps.flatMap { $0.clusterCalls ?? [] }.compactMap { call in
+        guard let folder = ShellWord.quoted(site.folder), let line = call.line else { return nil }
+        return "(cd \(folder) && \(line))"
+      }
+      let plain = remedy.steps.filter { $0.clusterCalls == nil }.flatMap(\.operations)
+      return guarded + (ContainerOperation.calls(of: plain, isAbsolute: true) ?? []).map(site.line)
     }
     let activation = remedy.activation(without: jobs(of: remedy))
     entry.commands = lines(activation)

@@ -14,6 +14,7 @@ extension ClusterVerb {
   func forecast(_ repair: ClusterRepair, _ words: CommandWords) throws -> [String] {
     switch self {
     case .setAside: try repair.forecast(settingAside: repair.nodes(words.operands))
+    case .up: try repair.forecastOfStart()
     case .fill: repair.forecastOfFill()
     case .rebuildIndex:
       try repair.forecastOfRebuild(
@@ -35,6 +36,9 @@ extension ClusterVerb {
     case .verify where words.has("--names"): try repair.requireFittingNames()
     case .verify:
       output.verdict = try repair.verify(orphans: words.has("--orphans"), lost: words.all("--lost"))
+    case .up where words.has("--check") || words.has("--check-others"):
+      try repair.checkRecreation(
+        of: words.operands.map(repair.node), isCopied: !words.has("--check"))
     case .up: try up(repair, words)
     case .start: try repair.start(first: node("--first"), majority: nodes(), kept: node("--kept"))
     case .restart: try repair.rollingRestart()

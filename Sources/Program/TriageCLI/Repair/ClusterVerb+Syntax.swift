@@ -124,6 +124,8 @@ extension ClusterVerb {
       ]
     case .up:
       [
+        OptionSyntax(name: "--check", summary: "only fail if a new container would lose data"),
+        OptionSyntax(name: "--check-others", summary: "the same, for files outside the data path"),
         OptionSyntax(name: "--no-recreate", summary: "only start the stopped nodes, as they are"),
         OptionSyntax(
           name: "--restart", value: .text("A,B"), summary: "restart these nodes, as they are"),

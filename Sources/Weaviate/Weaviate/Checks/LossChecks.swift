@@ -37,9 +37,12 @@ enum LossChecks {
   }
 
   /// The shards without replicas that a node had before it started with an empty volume.
-  static func emptied(_ cluster: ClusterView, _ placement: Placement, _ found: FindingSet)
-    -> [Finding]
-  {
+  ///
+  /// They count as lost only if they must have had objects, and the node is one of `unmounted`, whose
+  /// data no mount can have. Any other node may merely have got another volume.
+  static func emptied(
+    _ cluster: ClusterView, _ placement: Placement, _ found: FindingSet, unmounted: Set<String>
+  ) -> [Finding] {
     guard cluster.groups.count == 1 else { return [] }
     return found.all("weaviate/raft/no-state-on-disk").compactMap { start in
       guard let service = start.subject?.name, let time = start.last,
@@ -58,21 +61,28 @@ enum LossChecks {
           collection: collection.name, empty: lost, total: total,
           objects: collection.counts.values.max() ?? 0)
         let part: String = share(lost, of: total, in: collection)
-        if odds?.isCertain == false { doubtful.append(part) } else { parts.append(part) }
+        // Objects are not spread over tenants by chance.
+        let hadObjects: Bool = !collection.hasTenants && odds?.isCertain == true
+        if hadObjects, unmounted.contains(service) {
+          parts.append(part)
+        } else {
+          doubtful.append(part)
+        }
       }
       doubtful += goneCollections(of: start, before: time, placement, found).map {
         "\($0) (a collection that it had loaded, and that no schema has now)"
       }
       guard !(parts + doubtful).isEmpty else { return nil }
       let names = placement.collections.map(\.name).listed(max: 5)
-      let loss =
+      let held: String = (parts + doubtful).listed(max: 5)
+      let loss: String =
         found.all("weaviate/api/holds-nothing").isEmpty
-        ? "\(service) started with an empty volume, and no other node has what it held of "
-          + "\((parts + doubtful).listed(max: 5)). Only its old volume"
-        : "nodes started with empty volumes, and none has an object of \(names) now. Only old volumes"
+        ? "\(service) started with an empty volume, and no other node has what it held of \(held)"
+        : "nodes started with empty volumes, and none has an object of \(names) now"
       let sentence: String =
-        "Data \(parts.isEmpty ? "may be" : "is") lost: \(loss), a backup or a new import can bring "
-        + "that back."
+        parts.isEmpty
+        ? "Data may be lost: \(loss). Look for it on the old volume, or in a backup."
+        : "Data is lost: \(loss). Only an old container, a backup or a new import can bring it back."
       return Finding(
         id: "weaviate/shards-emptied", kind: .api, severity: .warning,
         title: "The node started with an empty volume, and has shards without replicas",

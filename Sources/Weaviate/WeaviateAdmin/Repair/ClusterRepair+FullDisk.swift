@@ -83,7 +83,10 @@ extension ClusterRepair {
     try stillFull.filter { try disk(of: $0).isInMemory }.forEach { try save([$0]) }
     let advice = try stillFull.compactMap(remountAdvice)
     var text = "Free disk space, and run {command} again"
-    if !advice.isEmpty, full.count == 1, try canBeRefilled(first) {
+    if !advice.isEmpty, full.count == 1, try canBeRefilled(first),
+      let own = try container(of: first),
+      (try? requireNothingBesideData(of: own, for: first)) != nil
+    {
       text +=
         ". The other nodes hold all its objects, so you can raise the size of the volume in the "
         + "compose file, run `docker compose up -d \(first.service)` and answer y"

@@ -10,6 +10,7 @@ extension ClusterRepair {
   /// From 1.38 on a server reports async replication as on, so nothing is sent to it.
   package func fill() throws {
     let node = try readyNode()
+    try protectIfQuorumIsBack()
     let replicated = try collections(on: node).filter { $0.factor > 1 }
     let journal: RepairJournal = try journal()
     let emptied: [String] = journal.isOpen ? journal.aside : []

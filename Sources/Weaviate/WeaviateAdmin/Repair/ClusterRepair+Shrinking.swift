@@ -23,8 +23,9 @@ extension ClusterRepair {
       "2. Remove the other nodes from the compose file, but keep their volumes.",
       "3. On \(node.service) remove CLUSTER_JOIN, and set RAFT_JOIN=\(name), RAFT_BOOTSTRAP_EXPECT=1,",
       "   RAFT_ENABLE_ONE_NODE_RECOVERY=true and RAFT_FORCE_ONE_NODE_RECOVERY=true.",
-      "4. Run `docker compose up -d --remove-orphans`.",
-      "5. When it is ready, remove both recovery settings and run `docker compose up -d`.",
+      "4. Run `logtriage cluster up --yes`, and keep the stopped containers of the other nodes",
+      "   until `logtriage cluster verify` passes.",
+      "5. When it is ready, remove both recovery settings and run `logtriage cluster up --yes`.",
     ]
     for line in steps { host.log(line) }
   }

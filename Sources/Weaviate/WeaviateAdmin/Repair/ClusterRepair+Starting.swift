@@ -13,6 +13,7 @@ extension ClusterRepair {
         crash = watch.crash(at: host.now) { try? inspection(of: node) }
         return crash == nil ? "\(node.service) is not \(state)" : nil
       }
+      try protectIfQuorumIsBack()
       guard problem != nil || crash != nil else { continue }
       for line in (try? logs(of: [node], "--tail", "10")) ?? [] { host.log("  \(line)") }
       throw RepairError.failed(
@@ -27,8 +28,11 @@ extension ClusterRepair {
   func waitUntil(_ state: String, _ node: RepairNode, within seconds: Double) throws
     -> Bool
   {
-    try poll(for: seconds) { try isReady(node, state) ? nil : "\(node.service) is not \(state)" }
-      == nil
+    let problem: String? = try poll(for: seconds) {
+      try protectIfQuorumIsBack()
+      return try isReady(node, state) ? nil : "\(node.service) is not \(state)"
+    }
+    return problem == nil
   }
 
   /// A start of the stopped nodes, with which some running ones start anew.
@@ -57,9 +61,14 @@ extension ClusterRepair {
     }
     try requireDataSurvives(.recreation, of: part?.renewed ?? allServers)
     let change: String = part?.renewed == [] ? "" : "apply the compose file, and "
+    let risks: [String] = options.isConfirmed ? [] : try forecastOfStart()
+    for risk in risks { host.log("warning: \(risk)") }
     try confirm("\(change)start the nodes with their old addresses")
     try protectFromMissedDeletes(starting: nodes)
-    if let part {
+    let early: [RepairNode] = try restoreQuorum(before: part)
+    if var part {
+      part.renewed.removeAll(where: early.contains)
+      part.restarted.removeAll(where: early.contains)
       let stopped = try nodes.filter {
         try !(part.renewed + part.restarted).contains($0)
           && inspection(of: $0)?["State"]?["Running"]?.bool == false
@@ -68,7 +77,42 @@ extension ClusterRepair {
     } else {
       try up(nodes, wholeProject: true)
     }
+    try awaitProtection()
     try mendSwap()
+    guard try self.journal().awaitsProtection else { return }
+    host.log(
+      "warning: the collections could not be protected from missed deletes yet; as soon as the "
+        + "nodes are ready, run `\(command("fill --read --yes"))`")
+    logStoppedClients()
+  }
+
+  /// Starts only a majority, so that the collections are protected before the other nodes start.
+  ///
+  /// Returns the nodes that it has started; none if no protection is due.
+  private func restoreQuorum(before whole: PartialStart?) throws -> [RepairNode] {
+    guard try journal().awaitsProtection else { return [] }
+    var part: PartialStart = whole ?? PartialStart()
+    let renewed: [RepairNode] = whole?.renewed ?? (isComposed ? nodes : [])
+    let early: [RepairNode] = try nodesForQuorum().filter { node in
+      try renewed.contains(node) || inspection(of: node) != nil
+    }
+    guard !early.isEmpty else { return [] }
+    host.log("starting \(early.list) first, for a quorum")
+    (part.renewed, part.restarted) = (early.filter(renewed.contains), [])
+    try up(part, starting: early.filter { !renewed.contains($0) })
+    try awaitProtection()
+    return early
+  }
+
+  /// Fails if new containers of some nodes would lose data; without any, of all servers.
+  ///
+  /// With `isCopied`, the caller copies the data path itself, so only the other files count.
+  package func checkRecreation(of wanted: [RepairNode], isCopied: Bool) throws {
+    let servers: [RepairNode] = wanted.isEmpty ? allServers : wanted
+    guard isCopied else { return try requireDataSurvives(.recreation, of: servers) }
+    for node in servers {
+      if let own = try container(of: node) { try requireNothingBesideData(of: own, for: node) }
+    }
   }
 
   /// Starts all nodes, and waits until they are ready.

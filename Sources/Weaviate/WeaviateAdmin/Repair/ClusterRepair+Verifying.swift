@@ -25,6 +25,7 @@ extension ClusterRepair {
     var check = DataCheck()
     let wholeness = try waitUntilWhole(&check)
     // The replicas agree, so no strategy can bring a deleted object back.
+    try record { $0.awaitsProtection = false }
     try restoreDeletionStrategies()
     try requireNoUnfinishedRewrite()
     try requireSamples(of: journal)

@@ -83,8 +83,8 @@ extension ClusterRepair {
   }
 
   /// Stops clients; the journal has them first, so that no kill makes the repair forget one.
-  func pause(_ clients: [String: String]) throws {
-    host.log("any other program that writes to Weaviate must pause until the repair is verified")
+  func pause(_ clients: [String: String], until end: String = "the repair is verified") throws {
+    host.log("any other program that uses Weaviate must pause until \(end)")
     guard !clients.isEmpty else { return }
     try record { journal in
       // Whoever has started a waiting client has accepted its access.

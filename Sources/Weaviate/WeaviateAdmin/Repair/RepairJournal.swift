@@ -33,6 +33,8 @@ package struct RepairJournal: Equatable, Sendable {
   var deletionStrategies: [String: String] = [:]
   /// By collection, the inactive tenants that must be checked before its strategy is restored.
   var uncheckedTenants: [String: [String]] = [:]
+  /// Whether nodes were started without a quorum, so that the strategies have yet to be changed.
+  package var awaitsProtection: Bool = false
   /// The folder with the copies of kept objects, while these are written without their references.
   var rewrittenFolder: String?
   /// What the steps of the repair found lost, or maybe lost, each as a sentence.
@@ -127,6 +129,11 @@ package struct RepairJournal: Equatable, Sendable {
       + "`logtriage cluster fill --read --yes` resolves missed deletes, and then restores it"
   }
 
+  /// Whether a changed strategy waits for more than the check of inactive tenants.
+  package var hasUncheckedCollection: Bool {
+    deletionStrategies.keys.contains { uncheckedTenants[$0, default: []].isEmpty }
+  }
+
   /// Whether a check for missed deletes has left something to restore, or clients to start.
   var hasUnfinishedCheck: Bool {
     !deletionStrategies.isEmpty || rewrittenFolder != nil
@@ -192,6 +199,7 @@ package struct RepairJournal: Equatable, Sendable {
       "revision": number(revision), "alreadyOnVolume": list(alreadyOnVolume),
       "deletionStrategies": .object(deletionStrategies.mapValues(JSONValue.string)),
       "uncheckedTenants": .object(uncheckedTenants.mapValues(list)),
+      "awaitsProtection": .bool(awaitsProtection),
       "rewrittenFolder": rewrittenFolder.map(JSONValue.string) ?? .null,
       "access": .object(inventory.access.mapValues(\.json)),
     ]
@@ -231,6 +239,7 @@ extension RepairJournal {
     uncheckedTenants = (value["uncheckedTenants"]?.members ?? [:]).mapValues { tenants in
       tenants.elements.compactMap(\.string).filter(TenantList.isPlain)
     }
+    awaitsProtection = value["awaitsProtection"]?.bool ?? false
     rewrittenFolder = value["rewrittenFolder"]?.string
     hasNewKeys = value["renewsClients"]?.bool ?? false
     vanished = VanishedObjects(journal: value)

@@ -33,71 +33,48 @@ extension ClusterRepair {
     return releases.contains([]) ? nil : true
   }
 
-  /// Keeps the server from undoing the deletes that these nodes have missed, before they start.
+  /// Sets the strategy of some collections, and waits until the nodes have it.
   ///
-  /// It does nothing unless one of them is down while the others can change the schema.
-  func protectFromMissedDeletes(starting started: [RepairNode]) throws {
-    let ready: [RepairNode] = try nodes.filter { try isReady($0) }
-    let down: [RepairNode] = started.filter { !ready.contains($0) }
-    guard !down.isEmpty, nodes.count > 1, try !journal().isOpen else { return }
-    guard let node = ready.first else {
-      guard try Set(nodes.map(isRunning)).count > 1 else { return }
-      return host.log(
-        "warning: no node is ready to change the deletionStrategy, so deletes that a stopped node "
-          + "has missed may be undone; run `\(command("fill --read --yes"))` right after the start")
-    }
-    let exposed: [CollectionSchema]
-    do {
-      guard try leaders(of: ready).count < 2 else { return }
-      exposed = try collections(on: node).filter { collection in
-        collection.factor > 1 && DeletionStrategy.isAutomatic(collection.deletionStrategy)
-      }
-    } catch RepairError.failed(let reason, _), RepairError.refused(_, let reason, _) {
-      return host.log("warning: the deletes that \(down.list) missed may be undone: \(reason)")
-    }
-    for collection in exposed {
-      do {
-        try setDeletionStrategy(DeletionStrategy.manual, of: collection.name, awaiting: ready)
-      } catch RepairError.failed(let reason, _) {
-        throw RepairError.failed(
-          "\(collection.name) cannot be protected from missed deletes: \(reason)",
-          next: "Run {command} again. If no client deleted objects while \(down.list) was down, "
-            + "`\(startCommand(down.services))` is safe too")
-      }
-    }
-    guard !exposed.isEmpty else { return }
-    host.log(
-      "the server cannot undo missed deletes now; once all nodes are ready, "
-        + "`\(command("fill --read --yes"))` resolves them, and restores the deletionStrategy")
-  }
-
-  /// Sets the strategy; the journal gets the original one first, so that no interruption loses it.
-  func setDeletionStrategy(_ strategy: String, of name: String, awaiting: [RepairNode]? = nil)
+  /// All requests go out before the first wait, since async replication may already be running.
+  func setDeletionStrategy(_ strategy: String, of names: [String], awaiting: [RepairNode]? = nil)
     throws
   {
+    guard !names.isEmpty else { return }
     let node: RepairNode = try readyNode()
-    guard
-      let current = try collections(on: node).first(where: { $0.name == name })?.deletionStrategy
-    else { return }
-    if current != strategy {
-      let changed: String = try settingsText(of: name, on: node).replacing(
-        #""deletionStrategy":"\#(current)""#, with: #""deletionStrategy":"\#(strategy)""#)
-      let earlier: String? = try journal().deletionStrategies[name]
-      try record { $0.deletionStrategies[name] = earlier ?? current }
-      host.log("setting the deletionStrategy of \(name) to \(strategy)")
-      try putSettings(changed, of: name, on: node) {
-        try record { $0.deletionStrategies[name] = earlier }
-      }
-      host.pause(Self.schemaChangeSeconds)
+    var hasChanged = false
+    for collection in try collections(on: node) where names.contains(collection.name) {
+      guard let current = collection.deletionStrategy, current != strategy else { continue }
+      try replaceStrategy(current, by: strategy, of: collection.name, on: node)
+      hasChanged = true
     }
+    if hasChanged { host.pause(Self.schemaChangeSeconds) }
     let problem: String? = try poll(for: 60) {
-      let late: RepairNode? = try (awaiting ?? nodes).first { member in
+      for member in awaiting ?? nodes {
         let schema = try ownSchema(of: member)?.classes.compactMap(CollectionSchema.init) ?? []
-        return schema.contains { $0.name == name && $0.deletionStrategy != strategy }
+        let late: CollectionSchema? = schema.first { collection in
+          names.contains(collection.name) && collection.deletionStrategy ?? strategy != strategy
+        }
+        if let late {
+          return "\(member.service) does not have the new deletionStrategy of \(late.name)"
+        }
       }
-      return late.map { "\($0.service) does not have the new deletionStrategy of \(name)" }
+      return nil
     }
     if let problem { throw RepairError.unexpected(problem) }
+  }
+
+  /// The journal gets the original strategy first, so that no interruption loses it.
+  private func replaceStrategy(
+    _ current: String, by strategy: String, of name: String, on node: RepairNode
+  ) throws {
+    let changed: String = try settingsText(of: name, on: node).replacing(
+      #""deletionStrategy":"\#(current)""#, with: #""deletionStrategy":"\#(strategy)""#)
+    let earlier: String? = try journal().deletionStrategies[name]
+    try record { $0.deletionStrategies[name] = earlier ?? current }
+    host.log("setting the deletionStrategy of \(name) to \(strategy)")
+    try putSettings(changed, of: name, on: node) {
+      try record { $0.deletionStrategies[name] = earlier }
+    }
   }
 
   /// Sends the settings back unchanged; only under RBAC can a key delete objects, but not do that.
@@ -139,17 +116,14 @@ extension ClusterRepair {
 
   // MARK: Restoring it
 
-  /// Keeps the original strategies from returning until these tenants have been checked too.
-  ///
-  /// A replica that missed deletes in the active tenants has probably missed some in the others.
-  func postponeStrategies(of conflicting: Set<String>, for inactiveTenants: [String: [String]])
-    throws
-  {
-    try record { journal in
-      for name in conflicting where DeletionStrategy.isAutomatic(journal.deletionStrategies[name]) {
-        journal.uncheckedTenants[name] = journal.uncheckedTenants[name] ?? inactiveTenants[name]
-      }
+  /// The tenants that cannot be checked, by collection; it has no empty list.
+  func inactiveTenants(of replicated: [CollectionSchema]) throws -> [String: [String]] {
+    var found: [String: [String]] = [:]
+    for collection in replicated where collection.hasTenants {
+      let list = TenantList(try require(readyNode(), "/v1/schema/\(collection.name)/tenants"))
+      if !list.inactive.isEmpty { found[collection.name] = list.inactive }
     }
+    return found
   }
 
   /// Restores the strategies of collections that have no conflicts outside these inactive tenants.
@@ -157,17 +131,19 @@ extension ClusterRepair {
     throws
   {
     try record { journal in
-      for name in cleared {
-        let inactive = Set(inactiveTenants[name] ?? [])
-        journal.uncheckedTenants[name]?.removeAll { !inactive.contains($0) }
+      for name in cleared where DeletionStrategy.isAutomatic(journal.deletionStrategies[name]) {
+        let inactive: [String] = inactiveTenants[name] ?? []
+        let waiting: [String] = journal.uncheckedTenants[name] ?? inactive
+        journal.uncheckedTenants[name] = waiting.filter(Set(inactive).contains)
       }
     }
     try restoreDeletionStrategies(where: cleared.contains)
   }
 
-  /// Restores the original strategies, except where tenants still wait for their check.
+  /// Restores the original strategies, except an automatic one while tenants wait for their check.
   ///
-  /// The replicas of the chosen collections must agree.
+  /// The replicas of the chosen collections must agree. That says nothing about an inactive tenant:
+  /// it may be the only one in which a client deleted objects while a node was down.
   func restoreDeletionStrategies(where isChosen: (String) -> Bool = { _ in true }) throws {
     let journal: RepairJournal = try journal()
     guard !journal.deletionStrategies.isEmpty else { return }
@@ -177,12 +153,16 @@ extension ClusterRepair {
       // Nothing is left to protect if the collection is gone, or has its own strategy again.
       if let present = schema.first(where: { $0.name == name }) {
         guard isChosen(name) || present.factor < 2 else { continue }
-        let isWaiting: Bool = journal.uncheckedTenants[name]?.isEmpty == false
-        if isWaiting, present.deletionStrategy != strategy {
+        if present.factor > 1, present.deletionStrategy != strategy,
+          DeletionStrategy.isAutomatic(strategy),
+          let waiting = try journal.uncheckedTenants[name] ?? inactiveTenants(of: [present])[name],
+          !waiting.isEmpty
+        {
+          try record { $0.uncheckedTenants[name] = waiting }
           try logPostponedStrategy(strategy, of: name)
           continue
         }
-        try setDeletionStrategy(strategy, of: name)
+        try setDeletionStrategy(strategy, of: [name])
         restored.append(name)
       }
       try record { ($0.deletionStrategies[name], $0.uncheckedTenants[name]) = (nil, nil) }

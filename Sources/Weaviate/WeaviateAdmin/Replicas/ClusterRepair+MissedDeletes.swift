@@ -72,7 +72,7 @@ extension ClusterRepair {
     inactiveTenants: [String: [String]], _ consent: Consent
   ) throws {
     for collection in suspected where DeletionStrategy.isAutomatic(collection.deletionStrategy) {
-      try setDeletionStrategy(DeletionStrategy.manual, of: collection.name)
+      try setDeletionStrategy(DeletionStrategy.manual, of: [collection.name])
     }
     var conflicts: [DeleteConflict] = []
     var inquiries: [String: ReplicaInquiry] = [:]
@@ -89,7 +89,6 @@ extension ClusterRepair {
     let conflicting = Set(conflicts.map(\.partition.collection))
     try restoreDeletionStrategies(of: cleared.names.subtracting(conflicting), inactiveTenants)
     guard !conflicts.isEmpty else { return }
-    try postponeStrategies(of: conflicting, for: inactiveTenants)
     let resolver = ConflictResolver(
       repair: self, consent: consent, inquiries: inquiries,
       partlyChecked: conflicting.subtracting(cleared.names).union(inactiveTenants.keys))
@@ -142,18 +141,6 @@ extension ClusterRepair {
         report(DeleteConflict(partition: partition, states: states, proposal: proposal))
       }
     }
-  }
-
-  // MARK: Inactive tenants
-
-  /// By collection, the tenants that cannot be checked; it has no empty list.
-  private func inactiveTenants(of replicated: [CollectionSchema]) throws -> [String: [String]] {
-    var found: [String: [String]] = [:]
-    for collection in replicated where collection.hasTenants {
-      let list = TenantList(try require(readyNode(), "/v1/schema/\(collection.name)/tenants"))
-      if !list.inactive.isEmpty { found[collection.name] = list.inactive }
-    }
-    return found
   }
 
   private func warn(ofInactiveTenants inactive: [String: [String]]) {

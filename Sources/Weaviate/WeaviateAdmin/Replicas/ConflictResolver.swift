@@ -122,7 +122,7 @@ struct ConflictResolver {
   private func keepByReading(_ conflicts: [DeleteConflict]) throws -> [DeleteConflict] {
     let reader = RepairingReader(repair, consent)
     for name in conflicts.map(\.partition.collection).distinct() {
-      try repair.setDeletionStrategy(DeletionStrategy.timeBased, of: name)
+      try repair.setDeletionStrategy(DeletionStrategy.timeBased, of: [name])
     }
     if !conflicts.isEmpty { repair.host.log("keeping \(Phrase.count(conflicts.count, "object"))") }
     return try conflicts.filter { try !reader.keep($0) }

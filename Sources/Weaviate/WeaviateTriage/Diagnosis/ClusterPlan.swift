@@ -146,10 +146,14 @@ struct ClusterPlan {
     let indices = remedy.steps.indices.filter {
       remedy.steps[$0].kind == .automatic && remedy.steps[$0].operations.contains(where: startsNode)
     }
-    guard let first = indices.first, let up = base.values.clusterCalls[ClusterVerb.up.name] else {
-      return nil
-    }
     let own = indices.flatMap { remedy.steps[$0].operations }.filter(startsNode)
+    // Where no address has to be kept, only a recreation needs the command, for its guard.
+    let recreated = Set(own.filter(\.recreates).map(\.service.service))
+    let guarded: ClusterCall? =
+      recreated.isSubset(of: remedy.copiedServices) ? nil : RecreationGuard(base).up
+    guard let first = indices.first,
+      let up = base.values.clusterCalls[ClusterVerb.up.name] ?? guarded
+    else { return nil }
     var remedy = remedy
     for index in indices.reversed() {
       let rest = remedy.steps.remove(at: index).operations.filter { !startsNode($0) }
@@ -182,9 +186,12 @@ struct ClusterPlan {
     let task =
       "\(all[0].verb) \(named.joined(separator: ", "))"
       + (names == named ? "" : ", and start the other nodes")
+    let why: String =
+      nodes.count > 1
+      ? "the command keeps the IP addresses that RAFT has stored"
+      : "the command refuses if the new container would lose data"
     var step = Remedy.Step(
-      task, why: "the command keeps the IP addresses that RAFT has stored",
-      command: calls.compactMap(\.line).joined(separator: "\n"))
+      task, why: why, command: calls.compactMap(\.line).joined(separator: "\n"))
     step.clusterCalls = calls
     (step.kind, step.operations, step.isResumable) = (.automatic, all, true)
     return step

@@ -21,6 +21,12 @@ package enum DataElsewhere {
     return Array(folders.filter { $0 != path }.distinct().prefix(maxFolders))
   }
 
+  /// Whether no mount of a node can have what it stored before its last start.
+  static func isOnNoMount(_ node: ContainerInspection) -> Bool {
+    guard let path = node.weaviateDataPath, !node.isOneOff else { return false }
+    return node.mount(holding: path)?.type ?? "tmpfs" == "tmpfs" && candidates(in: node).isEmpty
+  }
+
   /// The record of the candidates that have the sign; nil without any.
   package static func record(of folders: [String], on service: String) -> SavedResponse? {
     guard !folders.isEmpty else { return nil }

@@ -91,18 +91,23 @@ struct DataRemarks {
     ]
   }
 
-  /// `cluster up` for the commands that recreate a node: Compose checks no data, and swaps addresses.
+  /// The guarded form of the commands that recreate a node: Compose checks no data, and swaps addresses.
   func saferCommands(for risks: [Risk]) -> [String: String] {
-    guard let up = base.values.clusterCalls[ClusterVerb.guardedUpName] else { return [:] }
-    var nodesByCommand: [String: String] = [:]
-    for risk in risks where risk.id == "compose/not-recreated" {
-      guard let command = risk.command, let service = risk.recreatedService,
-        base.clusterNodes.contains(service)
-      else { continue }
-      nodesByCommand[command] = service
+    let recreation = RecreationGuard(base)
+    var commands: [String: String] = [:]
+    for command in risks.compactMap(\.command) {
+      commands[command] = recreation.applied(to: command)
     }
-    guard let line = up.adding(Set(nodesByCommand.values).sorted()).line else { return [:] }
-    return nodesByCommand.mapValues { _ in line }
+    let pending: [Risk] = risks.filter { risk in
+      risk.id == "compose/not-recreated" && risk.command != nil
+        && base.clusterNodes.contains(risk.recreatedService ?? "")
+    }
+    let nodes: [String] = Set(pending.compactMap(\.recreatedService)).sorted()
+    guard let line = base.values.clusterCalls[ClusterVerb.guardedUpName]?.adding(nodes).line else {
+      return commands
+    }
+    for command in pending.compactMap(\.command) { commands[command] = line }
+    return commands
   }
 
   /// The command that prints the diff for a longer `stop_grace_period`; nil if none is needed.

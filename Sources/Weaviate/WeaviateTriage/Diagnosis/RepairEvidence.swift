@@ -152,10 +152,13 @@ package struct RepairEvidence: Sendable {
   /// The finding that a repair of replicas was begun, and has not put back what it changed.
   ///
   /// Clients that were started by hand leave it open only while the replicas differ.
-  func unfinishedFill(running: Set<String>, replicasDiffer: Bool) -> [Finding] {
-    guard !journal.isOpen, !waitsForEnd else { return [] }
+  func unfinishedFill(running: Set<String>, replicasDiffer: Bool, hasLeader: Bool) -> [Finding] {
+    // Until the quorum is back, its loss is the fault, and no repair of replicas can run.
+    guard !journal.isOpen, !waitsForEnd, hasLeader || !journal.awaitsProtection else { return [] }
     let stopped: [String] = pausedClients.subtracting(running).sorted()
-    let isChanged: Bool = journal.deletionStrategyNote != nil
+    // A strategy that only waits for inactive tenants does no harm, and has its own warning.
+    let isChanged: Bool =
+      journal.hasUncheckedCollection || replicasDiffer && journal.deletionStrategyNote != nil
     guard !stopped.isEmpty || isChanged || replicasDiffer && !pausedClients.isEmpty else {
       return []
     }

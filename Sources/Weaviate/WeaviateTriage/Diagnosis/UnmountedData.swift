@@ -117,7 +117,10 @@ struct UnmountedData {
   }
 
   /// The remedy, or if it would lose data or leave it behind, the step that has to come first.
-  func movingFirst(_ remedy: Remedy, _ base: EvidenceBase) -> Remedy {
+  ///
+  /// `checked` are the nodes that its commands for Compose recreate after `cluster up --check`.
+  func movingFirst(_ remedy: Remedy, checking checked: Set<String>, _ base: EvidenceBase) -> Remedy
+  {
     let calls: [ClusterCall] = remedy.steps.flatMap { $0.clusterCalls ?? [] }
     guard !calls.contains(where: { $0.arguments.contains("--from-container") }) else {
       return remedy
@@ -125,7 +128,7 @@ struct UnmountedData {
     // `writable` recreates the nodes that it names, except those on a tmpfs.
     let madeWritable: [String] = calls.filter { $0.verb == .writable }.flatMap(\.arguments)
       .filter { base.stack[$0]?.keepsDataInMemory == false }
-    let recreated = Set(
+    let recreated: Set<String> = checked.union(
       madeWritable + calls.flatMap { Self.nodes(recreatedBy: $0, among: base.clusterNodes) })
     let stopped = Set(calls.flatMap { Self.nodes(stoppedBy: $0, among: base.clusterNodes) })
     let inMemory: [String] = services.filter { base.stack[$0]?.keepsDataInMemory == true }
@@ -145,7 +148,7 @@ struct UnmountedData {
     let isWayBack: Bool = setsPath && base.findings.contains(DataElsewhere.id)
     guard !isWayBack, !recreated.isDisjoint(with: services) || !stopped.isDisjoint(with: inMemory),
       let save = base.values.clusterCalls[ClusterVerb.save.name]
-    else { return calls.isEmpty ? namingBackups(of: renewed, in: remedy, base) : remedy }
+    else { return remedy }
     var move: Remedy = Self.withoutEdits(remedy)
     move.title = "Move the data onto volumes first, and then run logtriage again"
     move.warn(
@@ -161,23 +164,6 @@ struct UnmountedData {
           + "`logtriage fix --apply` puts the saved data there"),
     ]
     return move
-  }
-
-  /// A plain recreation that copies the data path, with a warning about backups beside that path.
-  private func namingBackups(of renewed: [String], in remedy: Remedy, _ base: EvidenceBase)
-    -> Remedy
-  {
-    var warned: Remedy = remedy
-    for name in renewed.distinct() where services.contains(name) {
-      guard let node = base.stack[name]?.inspection, let dataPath = node.weaviateDataPath,
-        let path = node.variable("BACKUP_FILESYSTEM_PATH"), !path.isWithin(dataPath),
-        node.mount(holding: path) == nil
-      else { continue }
-      warned.warn(
-        "A new container of \(name) lacks any backups in \(path); first copy them out with docker cp."
-      )
-    }
-    return warned
   }
 
   private func replacingContainersFirst(of removed: [String], _ remedy: Remedy) -> Remedy {

@@ -115,7 +115,9 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     findings.merge(FindingSet(OtherClusters.errors(of: otherProjects, inspections, responses)))
     findings.merge(FindingSet(choice.errorsOfOthers(responses)))
     if evidence.selection == nil {
-      findings = HistoryChecks.applied(to: findings, reading.cluster, reading.placement, logs: logs)
+      let unmounted = Set(inspections.filter(DataElsewhere.isOnNoMount).map(\.service))
+      findings = HistoryChecks.applied(
+        to: findings, reading.cluster, reading.placement, logs: logs, unmounted: unmounted)
     }
     let now: Timestamp? = evidence.now ?? evidence.engine.now
     findings.merge(FindingSet(NodeContainers(evidence.engine, layout, findings, now: now).findings))
@@ -135,8 +137,10 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     let running = Set(inspections.filter(\.state.isRunning).map(\.service))
     findings.merge(FindingSet(repair?.heldClients(running: running) ?? []))
     let differ: Bool = reading.placement.collections.contains(where: \.objectsDiffer)
-    findings.merge(
-      FindingSet(repair?.unfinishedFill(running: running, replicasDiffer: differ) ?? []))
+    let fill: [Finding]? = repair?.unfinishedFill(
+      running: running, replicasDiffer: differ,
+      hasLeader: findings.contains("weaviate/api/one-leader"))
+    findings.merge(FindingSet(fill ?? []))
     pausedClients = (repair?.pausedClients ?? []).union(clientsOfSplit(evidence)).subtracting(
       running)
     let lasting = LastingDamage(
@@ -306,7 +310,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     let schema: [CollectionSchema] = reading.cluster.views.flatMap { $0.localSchema ?? [] }
     if let warning = schema.restartWarning, plan.restartsNode(result) { result.warn(warning) }
     result.trials = remedy.trials.map { startingNodes(in: $0, base) }
-    return unmountedData.movingFirst(result, base)
+    let (guarded, checked) = RecreationGuard(base).applied(to: result)
+    return unmountedData.movingFirst(guarded, checking: checked, base)
   }
 
   package var notices: [String] {

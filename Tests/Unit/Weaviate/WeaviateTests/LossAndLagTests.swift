@@ -13,7 +13,7 @@ struct LossAndLagTests {
   }
 
   /// Nodes with the collection Notes of three shards, each of which has all nodes' lists.
-  private func cluster(_ nodes: [Node], factor: Int) -> ClusterView {
+  private func cluster(_ nodes: [Node], factor: Int, objects: Int = 0) -> ClusterView {
     let statistics = nodes.map { node in
       """
       {"name":"\(node.name)","leaderId":"\(node.leader)",\
@@ -32,6 +32,7 @@ struct LossAndLagTests {
         (.statistics, #"{"statistics":[\#(statistics.joined(separator: ","))]}"#),
         (.nodesVerbose, #"{"nodes":[\#(listed.joined(separator: ","))]}"#),
         (.schemaLocal, #"{"classes":[\#(node.knowsCollection ? notes : "")]}"#),
+        (.count("Notes"), #"{"data":{"Aggregate":{"Notes":[{"meta":{"count":\#(objects)}}]}}}"#),
       ]
       return bodies.map {
         SavedResponse(
@@ -98,7 +99,7 @@ struct LossAndLagTests {
         id: "weaviate/raft/no-state-on-disk", kind: .log, severity: .info, title: "",
         subject: .service("b"), last: Timestamp(nanoseconds: 100)))
     let view = cluster([Node(name: "a", leader: "a"), Node(name: "b", leader: "a")], factor: 2)
-    let parts = LossChecks.emptied(view, Placement(view), FindingSet(found))
+    let parts = LossChecks.emptied(view, Placement(view), FindingSet(found), unmounted: [])
       .flatMap { $0.values["doubtful-parts"] ?? [] }
     #expect(parts.map { $0.prefix { $0 != " " } } == (isLost ? ["old_drafts"] : []))
   }
@@ -113,8 +114,24 @@ struct LossAndLagTests {
     #expect(ids.contains("weaviate/api/all-replicated") == isReplicated)
   }
 
-  /// The node b starts without state at second 100; `raft` has the seconds of its other findings.
+  @Test(arguments: [(500, "b", true), (500, "a", false), (3, "b", false), (0, "b", false)])
+  func `Emptied shards are lost only if they had objects, and no mount can have them`(
+    objects: Int, unmounted: String, isLost: Bool
+  ) throws {
+    let found = emptiedShards(made: 50, factor: 1, objects: objects, unmounted: [unmounted])
+    let keys = Set(try #require(found.first).values.keys)
+    #expect(keys == (isLost ? ["loss", "parts"] : ["possible-loss", "doubtful-parts"]))
+  }
+
   private func hasEmptiedShards(made: Int64, factor: Int, raft: [String: Int64] = [:]) -> Bool {
+    !emptiedShards(made: made, factor: factor, raft: raft).isEmpty
+  }
+
+  /// The node b starts without state at second 100; `raft` has the seconds of its other findings.
+  private func emptiedShards(
+    made: Int64, factor: Int, raft: [String: Int64] = [:], objects: Int = 0,
+    unmounted: Set<String> = []
+  ) -> [Finding] {
     let nodes = [
       Node(name: "a", leader: "a", shards: ["x", "y"]), Node(name: "b", leader: "a", shards: ["z"]),
     ]
@@ -127,7 +144,8 @@ struct LossAndLagTests {
       id: "weaviate/shard/created", kind: .log, severity: .info, title: "", subject: .service("a"))
     created.mentions = Mentions()
     created.mentions?.add("notes_x", at: made * 1_000_000_000)
-    let view = cluster(nodes, factor: factor)
-    return !LossChecks.emptied(view, Placement(view), FindingSet(logged + [created])).isEmpty
+    let view = cluster(nodes, factor: factor, objects: objects)
+    return LossChecks.emptied(
+      view, Placement(view), FindingSet(logged + [created]), unmounted: unmounted)
   }
 }

@@ -94,7 +94,8 @@ struct ClusterPlanTests {
     stack.keepLogging("app", "ERROR POST http://a:8080/v1/replication/replicate answered 501: ")
     let report = try stack.report()
     #expect(report.contains("REPLICA_MOVEMENT_ENABLED is not set"))
-    #expect(report.contains("logtriage cluster up") == (names.count > 1))
+    #expect(report.contains("logtriage cluster up"))
+    #expect(report.contains("keeps the IP addresses") == (names.count > 1))
   }
 
   /// A node with a gap that an earlier report has seen, and a test that did or did not end.

@@ -93,6 +93,27 @@ struct NodeDataReportTests {
     #expect(!text.contains("without the data"))
   }
 
+  /// The commands of the first remedy, after a client has asked the node for too many results.
+  private static func commands(raisingLimitOf node: Node) throws -> [String] {
+    var stack = node.stack
+    for second in 60...90 {
+      stack.log("app", at: second, "ERROR query maximum results exceeded")
+    }
+    let remedy = (try stack.json()["remedies"] as? [[String: Any]])?.first
+    return (remedy?["steps"] as? [[String: Any]] ?? []).compactMap { $0["command"] as? String }
+  }
+
+  @Test func `A new setting reaches a single node only through the guard`() throws {
+    let commands: [String] = try Self.commands(raisingLimitOf: Node())
+    #expect(commands.count == 1 && commands[0].hasPrefix("logtriage cluster up"), "\(commands)")
+  }
+
+  @Test func `Steps that copy the data path first look for files outside it`() throws {
+    let commands: [String] = try Self.commands(raisingLimitOf: Node(folders: nil))
+    #expect(commands.first?.hasSuffix("--check-others") == true, "\(commands)")
+    #expect(commands.contains { $0.contains("docker cp") })
+  }
+
   @Test(arguments: [(false, "HEALTHY"), (true, "FAULTY")])
   func `An empty node has lost nothing for certain`(isReplacement: Bool, verdict: String) throws {
     let text = try Node(folders: nil, hasObjects: false, isReplacement: isReplacement).stack
@@ -123,6 +144,18 @@ struct NodeDataReportTests {
     let json = try node.stack.report("--json")
     #expect(json.contains("Set PERSISTENCE_DATA_PATH back") == hasFiles, "\(json)")
     #expect(json.contains("--from-container") != hasFiles)
+  }
+
+  @Test(arguments: [(#""cold""#, "HEALTHY"), ("", "FAULTY")])
+  func `A strategy that only waits for inactive tenants is no fault`(
+    tenants: String, verdict: String
+  ) throws {
+    let journal = """
+      {"format":1,"stage":"none","shards":[],"deletionStrategies":{"Notes":"DeleteOnConflict"},
+      "uncheckedTenants":{"Notes":[\(tenants)]}}
+      """
+    let text = try Node(files: ["api/db/repair.json": journal]).stack.report()
+    #expect(text.hasPrefix(verdict) && text.contains("deletionStrategy of Notes"), "\(text)")
   }
 
   @Test func `A move without any volume adds one, and has a command for each step`() throws {

@@ -227,10 +227,25 @@ struct MissedDeleteTests {
     #expect(cluster.collection.strategy == Collection.timeBased)
   }
 
-  @Test func `Inactive tenants postpone nothing where no delete was missed`() throws {
+  @Test(arguments: [true, false])
+  func `Active tenants without conflicts prove nothing about an inactive one`(isActive: Bool) throws
+  {
     let cluster = LaggingCluster(Collection(hasTenants: true).lagging(.write, 130..<133))
+    cluster.change { $0.isSecondTenantActive = isActive }
     try cluster.repair().readRepair()
-    #expect(cluster.collection.strategy == Collection.timeBased)
+    #expect(cluster.collection.strategy == (isActive ? Collection.timeBased : Collection.manual))
+    #expect(try !cluster.repair().journal().hasUncheckedCollection)
+  }
+
+  @Test func `The check at the end of a start leaves inactive tenants protected`() throws {
+    let cluster = LaggingCluster(Collection(hasTenants: true).lagging(.write, 0..<0))
+    cluster.fault.withLock { $0 = { $0.url.contains(":3/") ? HTTPResponse(status: 0) : nil } }
+    let repair: ClusterRepair = try cluster.repair()
+    try repair.protectFromMissedDeletes(starting: repair.nodes)
+    cluster.fault.withLock { $0 = { _ in nil } }
+    try repair.restoreDeletionStrategies()
+    #expect(cluster.collection.strategy == Collection.manual)
+    #expect(try repair.journal().uncheckedTenants == ["Article": ["b"]])
   }
 
   @Test(arguments: [true, false])
