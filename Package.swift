@@ -207,7 +207,8 @@ let package = Package(
         "LogStream", "Places", "Redaction", "Remedies", "Rules", "StackModel", "YAML",
       ]),
 
-    module("Report/ReportModel", ["Basics", "Diagnosis", "Findings", "Redaction"]),
+    module(
+      "Report/ReportModel", ["Basics", "BuiltInPatterns", "Diagnosis", "Findings", "Redaction"]),
     module(
       "Report/Rendering",
       ["Basics", "Diagnosis", "Findings", "Interpretation", "JSON", "Redaction", "ReportModel"],
@@ -338,7 +339,7 @@ let package = Package(
       ]),
     tests(
       "Report/ReportTests",
-      ["Diagnosis", "Findings", "JSON", "Redaction", "Rendering", "ReportModel"],
+      ["Analysis", "Diagnosis", "Findings", "JSON", "Redaction", "Rendering", "ReportModel"],
       exclude: ["Goldens", "Secrets"]),
     tests(
       "Weaviate/WeaviateTests", ["Findings", "JSON", "Weaviate", "WeaviateAdmin", "WeaviateCopy"]),

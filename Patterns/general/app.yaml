@@ -392,6 +392,8 @@ rules:
       - 'rrcode: 30'
       - '[emerg]'
       - 'touch: '
+      # The kernel's settings are read-only in every container, whatever its mounts.
+      - '/proc/sys/'
     source: 'the runtimes and client libraries named in the examples'
     examples:
       match:

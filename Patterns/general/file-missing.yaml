@@ -11,6 +11,7 @@ rules:
       - 'open {path}: no such file or directory'
       - 'read {path}: is a directory'
       - '{path} (No such file or directory)'
+      - 'open file {path}: No such file or directory'
       - 'java.nio.file.NoSuchFileException: {path}'
       - 'Failed opening required ''{path}'' (include_path=''{}'')'
       - 'No such file or directory @ rb_sysopen - {path}'

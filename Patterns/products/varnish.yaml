@@ -21,6 +21,9 @@ rules:
     meaning: The VCL is not in the container.
     fix: 'Mount it at {file}.'
     source: varnishcache/varnish-cache bin/varnishd/mgt/mgt_main.c @27d2ce15
+  - match: "Could not delete 'vcl_boot."
+    role: noise
+    meaning: Varnish cleans up after a VCL that did not compile; the reason follows.
   - match: 'VCL compilation failed'
     class: setting-invalid
     object: default.vcl

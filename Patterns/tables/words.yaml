@@ -222,10 +222,29 @@
 - name: advice/openings
   words: ["please ", "try ", "you can ", "you must ", "you need ", "you should ", "make sure ",
     "consider "]
+# These count only where no rule and no class has advice.
+- name: advice/weaker-openings
+  words: ["you might ", "you may need ", "did you ", "perhaps you ", "to fix ", "to resolve ", "ensure ",
+    "check that ", "check your ", "check if ", "run `", 'run "', "run '"]
+# The words with which a line offers a link as help.
+- name: advice/link-openings
+  words: ["see ", "see: ", "visit ", "more info", "learn more", "read more", "background on", "documentation", "docs"]
+- name: advice/empty
+  words: [again, help, report, contact, see, refer, read, wait, log]
 - name: advice/unwanted
-  words: [again, help, report, contact, see, refer, read, wait, log, ignor, delet, remov, rm, drop,
+  words: [truncat, destroy, eras, discard, overwrit, downgrad, bypass, unsafe, kill, ignor, delet, remov, rm, drop,
     reset, wip, clear, purg, prun, reinit, recreat, force, disabl, "off", skip, insecure, trust,
     allow, chmod, root, privileged, sudo, curl, wget, http]
+
+# MessageWords
+- name: steps/before-a-value
+  words: [user, username, login, account, role, owner, tenant, host, hostname, server, database, db, schema, table,
+    column, collection, index, bucket, queue, topic, key, token, password, secret, name, named, file, folder, directory,
+    project, domain, email, client, as]
+- name: steps/common-names
+  words: [nonetype, none, "null", undefined, "true", "false", error, message, string, object, list, dict, type, code, status,
+    detail, value, data, length, javascript, typescript, postgresql, mysql, mariadb, mongodb, rabbitmq, clickhouse, openai,
+    websocket, github, graphql, utf-8]
 
 # ExemptingVariable: whole words in the name of a variable that turns a protection off
 - name: advice/exempting-variables

@@ -88,7 +88,7 @@ struct VerdictTable {
   /// The sentences of the summary that are about no single service or cause.
   var caveats: [String] {
     guard !diagnosis.causes.contains(where: \.isAccepted) else { return diagnosis.caveats }
-    let open = stackFacts + [retry ?? "", NovelErrors(base: base).sentence.trimmingBlanks]
+    let open = stackFacts + [NovelErrors(base: base).sentence.trimmingBlanks]
     return open.filter { !$0.isEmpty } + diagnosis.caveats
   }
 

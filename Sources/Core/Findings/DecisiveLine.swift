@@ -1,5 +1,18 @@
 /// The log line that best explains the failure of a service.
 package struct DecisiveLine: Equatable, Sendable {
+  /// Why a line was chosen; `--explain` prints the raw value.
+  package enum Choice: String, Sendable {
+    case ranking = "it ranks first among the lines of its service"
+    case proof = "it is the evidence of the cause"
+    case innerException = "it is the inner exception that the cause rests on"
+    case failedWork = "it is the error of the failing requests or jobs"
+    case exception = "it states the error that the first-ranked line only passes on"
+    case reason = "it gives the reason that the first-ranked line only announces"
+    case change = "it is the first line that differs since the change"
+    case firstError = "no symptom has a line, and it is the first error of its service"
+  }
+
+  package var choice: Choice = .ranking
   package var service: String
   package var evidence: Evidence
   package var failureClass: FailureClass?

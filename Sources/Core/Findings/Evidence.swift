@@ -14,13 +14,16 @@ package struct Evidence: Hashable, Sendable, Codable {
   package var text: String
   /// The context lines, if they were requested.
   package var around: LinesAround?
+  /// The group of the error that its record reports; what earlier releases stored lacks it.
+  package var errorKey: ErrorGroup.Key?
 
   package static let maxTextLength = 400
 
   package init(
     source: String, line: Int? = nil, column: Int? = nil, time: Timestamp? = nil,
-    text: String = ""
+    text: String = "", errorKey: ErrorGroup.Key? = nil
   ) {
+    self.errorKey = errorKey
     self.source = source
     self.line = line
     self.column = column
@@ -39,6 +42,17 @@ package struct Evidence: Hashable, Sendable, Codable {
 }
 
 extension Evidence: Comparable {
+  /// A line is the same whether or not its reader has known its group.
+  package static func == (left: Evidence, right: Evidence) -> Bool {
+    (left.source, left.line, left.column, left.time, left.text, left.around)
+      == (right.source, right.line, right.column, right.time, right.text, right.around)
+  }
+
+  package func hash(into hasher: inout Hasher) {
+    hasher.combine(line)
+    hasher.combine(text)
+  }
+
   /// Orders by time (unknown times last), then source, then line, then text.
   package static func < (left: Evidence, right: Evidence) -> Bool {
     let never = Timestamp(nanoseconds: .max)

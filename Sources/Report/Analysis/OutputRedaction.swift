@@ -34,7 +34,7 @@ package struct OutputRedaction {
       for index in report.assessment.remedies.indices {
         report.diffNotes += report.assessment.remedies[index].cutPatch(around: Placeholder.occurs)
       }
-      return report
+      return report.answered()
     }
     return report.redacted(by: &redactor)
   }

@@ -158,7 +158,7 @@ package struct TriageConclusion {
         let choice =
           assessed.explanation(of: name, among: diagnosis.services)
           ?? Diagnostician(stack.causes).explanation(of: name, in: diagnosis)
-        return choice + advice.explanation(of: name)
+        return choice + report.explanationOfError(of: name) + advice.explanation(of: name)
       } ?? [],
       logs: pass.logs, activities: pass.activities, kinds: diagnosis.base.inputs,
       composeSettings: evidence.project.map(StackSettings.written),

@@ -67,6 +67,7 @@ extension TriageKnowledge {
       reading.pipedTail = options.input.lastLines
     }
     reading.searchProject()
+    reading.findInstructions()
     for case .collected(let stack) in sources {
       reading.formerTexts += stack.formerTexts
       // A part of the logs does not show that a state is good.

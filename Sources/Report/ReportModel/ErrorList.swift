@@ -16,6 +16,8 @@ package struct ErrorList: Equatable, Sendable {
     package var service: String
     /// The field `errorGroup` of its records in `view`; nil for failed work.
     package var id: String?
+    /// The keys of its records; a logger's line before a trace has one of its own.
+    package var keys: [ErrorGroup.Key] = []
     package var error: LoggedError
     /// The line that states its first error.
     package var sample: Evidence

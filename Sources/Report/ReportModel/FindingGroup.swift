@@ -36,3 +36,7 @@ extension TriageReport {
     return findings.map(\.id).distinct().map { FindingGroup(id: $0, findings: byID[$0] ?? []) }
   }
 }
+
+extension [FindingGroup] {
+  package var byID: [String: FindingGroup] { Dictionary(map { ($0.id, $0) }) { first, _ in first } }
+}

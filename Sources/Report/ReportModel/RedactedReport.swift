@@ -4,13 +4,13 @@ import Findings
 package import Redaction
 
 extension TriageReport {
-  /// Returns the report without secrets; every form of it is to be made from what this returns.
+  /// Returns the report without secrets, and without the answer that was decided from its texts.
   ///
   /// All texts are read once to learn the secrets and once to hide them, so that a password that a
   /// setting names is also hidden in the log line that repeats it bare. Ids, kinds and names of
   /// services, nodes and collections stay. A diff keeps what `patch` needs: its context is cut
   /// around secrets; a diff with a secret in a changed line is left out, and a note says so.
-  package func redacted(by redactor: inout Redactor) -> TriageReport {
+  package func hidingSecrets(by redactor: inout Redactor) -> TriageReport {
     // A command must work when it is pasted, so the home folders that it names stay.
     let steps = assessment.remedies.flatMap(\.steps)
     for command in steps.flatMap({ [$0.command, $0.verify] }) + [assessment.nextCheck?.command] {
@@ -39,7 +39,7 @@ extension TriageReport {
 }
 
 /// Redacts all texts of a report, in a fixed order that numbers the pseudonyms.
-private final class ReportRedaction {
+class ReportRedaction {
   var redactor: Redactor
 
   init(_ redactor: Redactor) {
@@ -50,6 +50,7 @@ private final class ReportRedaction {
     var report = report
     update(&report.findings, redact)
     redact(&report.assessment)
+    report.answer = Answer(report.assessment)
     update(&report.decisive) { line in
       hide(&line.evidence)
       hide(&line.objects)
@@ -57,6 +58,10 @@ private final class ReportRedaction {
       update(&line.also, hide)
     }
     update(&report.code, redact)
+    update(&report.instructions) { instruction in
+      hide(&instruction.error)
+      hide(&instruction.text)
+    }
     update(&report.changes, redact)
     update(&report.olderIncidents, redact)
     hide(&report.folder)
@@ -91,7 +96,7 @@ private final class ReportRedaction {
     update(&report.coverage) { coverage in
       hide(&coverage.what)
       guard case .notObservable(let why) = coverage.state else { return }
-      coverage.state = .notObservable(why: redactor.redact(why))
+      coverage.state = .notObservable(why: hidden(why))
     }
     for index in report.assessment.remedies.indices {
       report.diffNotes += report.assessment.remedies[index].cutPatch(around: redactor.holdsSecret)
@@ -172,7 +177,12 @@ private final class ReportRedaction {
     update(&cluster.groups, hide)
   }
 
-  private func hide(_ text: inout String) { text = redactor.redact(text) }
+  /// Every text passes here, so that a test can find the fields that do not.
+  func hidden(_ text: String, named name: String? = nil) -> String {
+    name.map { name in redactor.redact(text, named: name) } ?? redactor.redact(text)
+  }
+
+  private func hide(_ text: inout String) { text = hidden(text) }
   private func hide(_ text: inout String?) { update(&text, hide) }
   private func hide(_ texts: inout [String]) { update(&texts, hide) }
 
@@ -194,7 +204,7 @@ private final class ReportRedaction {
 
   /// Redacts a value that only its name would mark as a secret.
   private func hide(_ value: inout String, named name: String) {
-    value = redactor.redact(value, named: name)
+    value = hidden(value, named: name)
   }
 
   private func redact(_ finding: inout Finding) {
@@ -206,6 +216,8 @@ private final class ReportRedaction {
       update(&finding.values[name, default: []]) { hide(&$0, named: name) }
     }
     update(&finding.subject, hideTenant)
+    // Only the diagnosis reads these.
+    (finding.fixes, finding.mentions) = ([], nil)
   }
 
   /// Redacts the name of a tenant, which is often an e-mail address.
@@ -304,7 +316,7 @@ private final class ReportRedaction {
 
   /// Whether redaction would change a command: with a pseudonym in it, it would do something else.
   private func holdsHiddenValue(_ command: String?) -> Bool {
-    command.map { redactor.redact($0) != $0 || Placeholder.occurs(in: $0) } ?? false
+    command.map { hidden($0) != $0 || Placeholder.occurs(in: $0) } ?? false
   }
 
   /// Compares the redacted lines anew, since a part of a secret alone is not recognised as one.
@@ -314,7 +326,7 @@ private final class ReportRedaction {
     hide(&edit.text)
     guard let replacement = edit.replacement else { return hide(&edit.new) }
     edit = Remedy.Edit(
-      file: edit.file, line: edit.line, text: edit.text, replacement: redactor.redact(replacement),
+      file: edit.file, line: edit.line, text: edit.text, replacement: hidden(replacement),
       note: edit.note)
   }
 }

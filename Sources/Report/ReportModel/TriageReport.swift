@@ -1,4 +1,5 @@
 package import Basics
+package import BuiltInPatterns
 package import Diagnosis
 package import Findings
 
@@ -76,6 +77,8 @@ package struct TriageReport: Sendable {
   /// Computed on demand: it reads all pattern files, and only some formats show it.
   private let digest: @Sendable () -> String
   package var assessment: Assessment
+  /// What every format says first; only the verdict and its summary until `Analysis` decides it.
+  package var answer: Answer
   package var findings: [Finding]
   /// The remembered incidents that are too old to be told in full, the oldest first.
   package var olderIncidents: [Incident] = []
@@ -83,6 +86,10 @@ package struct TriageReport: Sendable {
   package var decisive: [DecisiveLine] = []
   /// Where the errors of those lines were raised, at most one for each service.
   package var code: [CodeLocation] = []
+  /// What the log itself advises beside the errors for which no rule has a fix.
+  package var instructions: [LoggedInstruction] = []
+  /// The repositories of the failing services that run somebody else's program.
+  package var repositories: [String: SourceRepository] = [:]
   /// What changed before the incidents began, the newest first for each root.
   package var changes: [RecentChange] = []
   /// Whether the input was a running stack, so that no file has the quoted lines.
@@ -135,6 +142,7 @@ package struct TriageReport: Sendable {
     self.toolVersion = toolVersion
     digest = patternsDigest
     self.assessment = assessment
+    answer = Answer(assessment)
     self.findings = findings
     self.unexplained = unexplained
     self.topology = topology

@@ -14,6 +14,8 @@ import re
 import shlex
 import subprocess
 import sys
+import tarfile
+import tempfile
 from collections.abc import Iterator
 from typing import Any
 
@@ -25,8 +27,17 @@ def run(*words: str) -> str:
 
 
 def inputs(folder: pathlib.Path) -> Iterator[pathlib.Path]:
+    """Each case as an archive, since a report has no `see:` for a file that the reader can open."""
     for case in sorted({path.parent for name in ("case.yaml", "truth.json") for path in folder.rglob(name)}) or [folder]:
-        yield case / "bundle.tar.gz" if (case / "bundle.tar.gz").exists() else case
+        if (case / "bundle.tar.gz").exists():
+            yield case / "bundle.tar.gz"
+            continue
+        with tempfile.TemporaryDirectory() as temporary:
+            archive = pathlib.Path(temporary, f"{case.name}.tar")
+            with tarfile.open(archive, "w") as contents:
+                for member in sorted(case.iterdir()):
+                    contents.add(member, arcname=member.name)
+            yield archive
 
 
 def has_quote(quote: str, shown: str) -> bool:

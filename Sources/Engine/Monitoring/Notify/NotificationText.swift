@@ -1,3 +1,4 @@
+import Analysis
 import Basics
 import Diagnosis
 import Findings

@@ -89,7 +89,7 @@ extension WatchSession {
       time: now, since: shown?.since, &redactor)
     // The error itself says more than the name of its class.
     if diagnosis.assessment.causes.first?.isLastResort == true, var active = redactor {
-      next.summary = diagnosis.outcome.report.redacted(by: &active).headline
+      next.summary = diagnosis.outcome.report.redacted(by: &active).answer.headline
       redactor = active
     }
     if isNew { next.since = beginning(of: next, diagnosis) }
@@ -185,7 +185,7 @@ extension WatchSession {
   /// The report of the last diagnosis, redacted.
   package var report: TriageReport? {
     guard let report = reportWithHistory else { return nil }
-    guard var active = redactor else { return report }
+    guard var active = redactor else { return report.answered() }
     defer { redactor = active }
     active.keep(report.meaningfulNames)
     return report.redacted(by: &active)

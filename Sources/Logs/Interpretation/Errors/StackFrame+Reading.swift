@@ -25,6 +25,10 @@ extension StackFrame {
     "org/flywaydb/", "org/jboss/", "com/zaxxer/", "com/mysql/", "com/fasterxml/", "com/google/",
     "io/netty/", "io/quarkus/", "io/vertx/", "io/micronaut/", "reactor/", "ch/qos/", "runtime/",
     "net/http/", "library/", "internal/", "/_/src/", "com/mongodb/", "com/rabbitmq/", "io/lettuce/",
+    "kafka/", "com/netflix/", "liquibase/", "feign/", "okhttp3/", "io/jsonwebtoken/", "io/grpc/",
+    "io/undertow/", "io/micrometer/", "org/glassfish/", "org/mariadb/", "org/h2/", "org/yaml/",
+    "org/quartz/", "com/microsoft/", "oracle/", "com/amazonaws/", "software/amazon/",
+    "redis/clients/",
   ]
 
   private static let maxLineLength = 2000

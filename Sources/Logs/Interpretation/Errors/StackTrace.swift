@@ -67,7 +67,7 @@ extension StackTrace {
       let header = above.suffix(Self.maxLinesAbove).drop { $0.first == " " || $0.first == "\t" }
       let thrown = Self.quoted(Array(header)).filter { $0.text != nil || isPanic }.suffix(1)
       frames =
-        [own].compactMap { $0 } + thrown + Self.withoutFilters(below).compactMap(StackFrame.init)
+        [own].compactMap { $0 } + thrown + Self.withoutPassages(below).compactMap(StackFrame.init)
     }
     self.frames = Array(frames.filter { !$0.isOfLibrary }.distinct().prefix(Self.maxFrames))
     guard !self.frames.isEmpty else { return nil }
@@ -77,9 +77,14 @@ extension StackTrace {
     error = SecretCut.text(text.prefix(Evidence.maxTextLength))
   }
 
-  /// Leaves out the callers of a servlet filter chain, which have only passed the request on.
-  private static func withoutFilters(_ lines: [Substring]) -> [Substring] {
-    zip([""] + lines, lines).filter { callee, _ in !callee.holds("Chain.doFilter(") }.map(\.1)
+  /// Leaves out the frames through which every error passes.
+  ///
+  /// Those are the callers of a servlet filter chain, and a `main` that has only called something.
+  private static func withoutPassages(_ lines: [Substring]) -> [Substring] {
+    zip([""] + lines, lines).filter { callee, line in
+      let isMain = line.holds(".main(") || line.holds("Program.Main(") || line.holds(".<Main>$(")
+      return !callee.holds("Chain.doFilter(") && !(isMain && callee.trimmed.hasPrefix("at "))
+    }.map(\.1)
   }
 
   /// The index of the last `Caused by` that the program's own code led to.
@@ -87,7 +92,7 @@ extension StackTrace {
     let lead = "Caused by: "
     return lines.indices.last { index in
       lines[index].hasPrefix(lead)
-        && lines[(index + 1)...].prefix { !$0.hasPrefix(lead) }.contains {
+        && withoutPassages(Array(lines[(index + 1)...].prefix { !$0.hasPrefix(lead) })).contains {
           StackFrame($0)?.isOfLibrary == false
         }
     }

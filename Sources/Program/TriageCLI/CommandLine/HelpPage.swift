@@ -1,4 +1,5 @@
 import Rendering
+import ReportModel
 
 /// The text of `logtriage COMMAND --help`, at most 80 columns wide.
 struct HelpPage {

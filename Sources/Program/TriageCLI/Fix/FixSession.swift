@@ -5,6 +5,7 @@ import Fixing
 import Intake
 import Platform
 import Rendering
+import ReportModel
 
 /// The terminal's side of `fix --apply`: it shows the progress, asks, and words the result.
 final class FixSession: RepairUser {

@@ -54,7 +54,7 @@ struct ReportDelivery {
     }
     // A file is passed on, and the paths in the command line are not redacted.
     if output != nil { (options.fix, options.source) = (nil, nil) }
-    if terminal.outputIsTerminal { options.links = links(report) }
+    options.links = links(report)
     let text =
       explained == nil
       ? withClosingLine(options.text(report, terminal, isFile: output != nil), terminal)

@@ -61,6 +61,7 @@ struct ReportOptions: Sendable {
       var renderer = TerminalRenderer(
         columns: width ?? terminal.width, usesColor: !isFile && terminal.usesColor, detail: detail)
       renderer.links = links
+      renderer.writesLinks = terminal.outputIsTerminal
       renderer.fixCommand = fix?.commandLine
       renderer.source = source
       renderer.canAskModel = true

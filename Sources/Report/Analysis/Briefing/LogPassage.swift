@@ -98,6 +98,15 @@ struct LogPassage {
   /// The lines of the error's own record.
   var ownLines: [String] { core.filter(record.contains).map { index in lines[index] } }
 
+  /// The error's line, the rest of its record, and the lines without a header that follow it.
+  var message: [String] {
+    guard !record.isEmpty else { return [] }
+    let following = lines[record.upperBound...].prefix(Self.closeLines).prefix { line in
+      line.first?.isNumber != true && line.first != "[" && line.first != "{"
+    }
+    return lines[anchor..<record.upperBound].filter { StackFrame($0[...]) == nil } + following
+  }
+
   var coreLines: [String] { core.map { index in lines[index] } }
 
   /// The indices of the lines around the error, the nearest first, and one of each wording.

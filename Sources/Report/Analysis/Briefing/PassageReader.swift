@@ -12,6 +12,9 @@ import Viewing
 struct PassageReader {
   let reading: BundleReading
 
+  /// Of a longer log, only the end is read.
+  var maxWholeBytes: Int = Self.maxLogBytes
+
   private static let maxLogBytes = 64 << 20
   private static let tailBytes = 256 << 10
   /// The neighbours of a record are sought within so many lines, since other containers write between them.
@@ -23,7 +26,7 @@ struct PassageReader {
     let mark = LogPassage.mark(of: quote.text)
     let logs = logs(at: quote.source)
     let isWhole = logs.allSatisfy { log in
-      log.entry.isRereadable && log.entry.size <= Self.maxLogBytes
+      log.entry.isRereadable && log.entry.size <= maxWholeBytes
     }
     let all =
       isWhole

@@ -70,7 +70,7 @@ struct ErrorListing {
     guard status != .ignored else { return nil }
     let extent = Self.extent(of: group, in: service)
     var entry = ErrorList.Entry(service.name, group.error, sample: group.sample, extent: extent)
-    (entry.id, entry.isWarning) = (group.key.id, group.key.isWarning)
+    (entry.id, entry.keys, entry.isWarning) = (group.key.id, [group.key], group.key.isWarning)
     entry.isNew = Self.isAfterLastStart(group.first, of: service)
     let ofReplicas = service.replicas.values.flatMap(\.errors.all).filter {
       $0.key.matches(group.key)
@@ -137,6 +137,7 @@ struct ErrorListing {
         joined.removeLast()
         entry.error.outer.append(header.error.text)
         entry.extent = header.extent
+        entry.keys += header.keys
         if header.status == .current { entry.status = .current }
       } else if let note = activity.kinds.first(where: {
         $0.role == .suspicious && $0.bursts.kept.first?.first.record == extent.first.record - 1

@@ -41,6 +41,7 @@ struct QuotedErrors {
       } else if let first = own.first {
         own[0] = withMainError(first, isClassified: cause != nil)
       }
+      if let first = own.first { own[0] = withWholeError(first) }
       if cause == nil, !own.contains(where: { line in line.service == incident.root }),
         assessed.health.services[incident.root]?.status.basis != .inOutage,
         let error = firstError(of: incident.root)
@@ -63,11 +64,11 @@ struct QuotedErrors {
     // An old error does not explain why a service behaves differently since a change.
     if let deviation = assessed.timelines.evidence.workspace?.difference?.departure,
       deviation.service == line.service, assessed.health.services[line.service]?.isDown == false,
-      let group = errors[line.service]?.stating(line.evidence), group.status != .current,
+      let group = errors[line.service]?.group(of: line.evidence), group.status != .current,
       group.extent.last.time ?? deviation.first < deviation.first
     {
       return deviation.line.text.isEmpty
-        ? nil : DecisiveLine(service: line.service, evidence: deviation.line)
+        ? nil : DecisiveLine(service: line.service, evidence: deviation.line).chosen(as: .change)
     }
     let misleading = diagnosis.ruledOut.compactMap(\.misleadingMessage)
     return misleading.contains(where: line.evidence.text.contains) ? nil : line
@@ -77,7 +78,8 @@ struct QuotedErrors {
     var result = line
     // Further lines help only when the cause is unconfirmed.
     if diagnosis.causes.first?.confidence == .confirmed { result.also = [] }
-    if line.evidence.hasNestedJSON, let error = errors[line.service]?.stating(line.evidence)?.error,
+    if line.evidence.hasNestedJSON,
+      let error = errors[line.service]?.group(of: line.evidence)?.error,
       error.type != nil
     {
       result.evidence.text = error.text
@@ -92,9 +94,26 @@ struct QuotedErrors {
       let age = line.evidence.time.flatMap({ time in own.evidence.time?.seconds(since: time) }),
       age > HealthPolicy.repairDelay, line.failureClass?.isAboutPeer == true
     else { return line }
-    var recent = line
-    recent.evidence = own.evidence
-    return recent
+    return line.chosen(own.evidence, as: line.choice)
+  }
+
+  /// Joins a message that was split into several groups, and leads with the one that gives its reason.
+  private func withWholeError(_ line: DecisiveLine) -> DecisiveLine {
+    let listed = errors[line.service] ?? []
+    guard let group = listed.group(of: line.evidence), group.code == nil else { return line }
+    let exception = listed.first { entry in
+      group.error.type == nil && entry.code != nil && entry.error.type != nil
+        && entry.isWarning == group.isWarning && group.givesReason(of: entry)
+        && group.isSimultaneous(with: entry)
+    }
+    if let exception { return line.chosen(exception.sample, as: .exception) }
+    guard group.isFragment, !ErrorWords(line.evidence.text).isSentence else { return line }
+    let following = listed.filter { entry in
+      entry.extent.first.record > group.extent.first.record && !entry.isFragment
+        && entry.isNext(to: group)
+    }
+    let reason = following.min { one, other in one.extent.first.record < other.extent.first.record }
+    return reason.map { entry in line.chosen(entry.sample, as: .reason) } ?? line
   }
 
   // MARK: Without a specific cause
@@ -103,7 +122,7 @@ struct QuotedErrors {
   private func withMainError(_ line: DecisiveLine, isClassified: Bool) -> DecisiveLine {
     let listed = errors[line.service] ?? []
     let candidates = ([line.evidence] + line.also.prefix(1)).compactMap { evidence in
-      listed.stating(evidence).map { group in (evidence: evidence, group: group) }
+      listed.group(of: evidence).map { group in (evidence: evidence, group: group) }
     }
     let stated = candidates.filter { _, group in !group.isWarning }
     let current = listed.filter { entry in
@@ -117,7 +136,8 @@ struct QuotedErrors {
       }
     }
     let exception = stated.isEmpty ? current.first { entry in entry.error.type != nil } : nil
-    let rivals = stated.filter { _, group in !isClassified || group == listed.stating(line.evidence)
+    let rivals = stated.filter { _, group in
+      !isClassified || group == listed.group(of: line.evidence)
     }
     let group = (rivals.first { _, group in group.error.type != nil } ?? rivals.first)?.group
     // Of the lines of one trace, the one with the message is quoted.
@@ -127,8 +147,7 @@ struct QuotedErrors {
     guard let best = (ofRequests ?? exception)?.sample ?? own, best != line.evidence else {
       return line
     }
-    var result = line
-    result.evidence = best
+    var result = line.chosen(best, as: ofRequests == nil ? .exception : .failedWork)
     result.also = [line.evidence] + line.also.filter { other in other != best }
     return result
   }
@@ -142,7 +161,9 @@ struct QuotedErrors {
     let logged: [Evidence] = known.filter { finding in finding.kind == .log }.flatMap(\.samples)
     let ofEngine = known.filter { finding in finding.kind == .container }.flatMap(\.samples)
     let first = (logged + unknown.map(\.sample) + ofEngine).first { line in !line.text.isEmpty }
-    return first.map { line in DecisiveLine(service: service, evidence: line) }
+    return first.map { line in
+      DecisiveLine(service: service, evidence: line).chosen(as: .firstError)
+    }
   }
 
   // MARK: With a cause
@@ -162,14 +183,12 @@ struct QuotedErrors {
   /// Replaces a wrapper such as `configuration error` by its inner exception, if the cause cites that.
   private func withInnerError(_ line: DecisiveLine, proving cause: FoundCause) -> DecisiveLine {
     let cited = support(of: cause).flatMap(\.samples).map(\.text)
-    guard let group = errors[line.service]?.stating(line.evidence), group.error.type != nil,
+    guard let group = errors[line.service]?.group(of: line.evidence), group.error.type != nil,
       !line.evidence.text.contains(group.error.message),
       cited.contains(where: { text in text.contains(group.error.message) }),
       !cited.contains(where: { text in text.contains(line.evidence.text) })
     else { return line }
-    var inner = line
-    inner.evidence = group.sample
-    return inner
+    return line.chosen(group.sample, as: .innerException)
   }
 
   private func support(of cause: FoundCause) -> [Finding] {
@@ -211,7 +230,8 @@ struct QuotedErrors {
     -> Bool
   {
     let cited = support(of: cause).flatMap(\.samples).map(\.text)
-    let message = errors[line.service]?.stating(line.evidence)?.error.message ?? line.evidence.text
+    let message =
+      errors[line.service]?.group(of: line.evidence)?.error.message ?? line.evidence.text
     return cause.confidence == .confirmed && proof.service == line.service
       && proof.evidence.line ?? 0 > line.evidence.line ?? 0
       && line.failureClass != nil && !cause.isShown(by: line)
@@ -231,6 +251,7 @@ struct QuotedErrors {
       let service = ofOneLog?.subject?.name ?? writer(of: sample, among: cause.subjects)
     else { return nil }
     return DecisiveLine(service: service, evidence: sample, failureClass: cause.failureClass)
+      .chosen(as: .proof)
   }
 
   /// Nil if several services share the log of the line.
@@ -243,14 +264,30 @@ struct QuotedErrors {
   }
 }
 
+extension DecisiveLine {
+  fileprivate func chosen(_ other: Evidence? = nil, as choice: Choice) -> DecisiveLine {
+    var line = self
+    (line.evidence, line.choice) = (other ?? evidence, choice)
+    return line
+  }
+}
+
 extension TriageReport {
+  /// The lines of `--explain` that say why the error of a service or a cause is quoted.
+  func explanationOfError(of name: String) -> [String] {
+    let root = assessment.causes.first { cause in cause.id == name }?.incident ?? name
+    return decisive.filter { line in line.service == root }.map { line in
+      "  quoted error: \(line.evidence.location), because \(line.choice.rawValue)"
+    }
+  }
+
   /// Adds the quoted error to a summary that names no specific cause.
   mutating func addErrorToSummary() {
     let cause = assessment.causes.first { cause in cause.confidence > .possible }
     guard cause?.isLastResort ?? true, let line = decisive.first,
       line.service == assessment.incidents.first?.root,
-      let group = errors.entries.filter({ entry in entry.service == line.service }).stating(
-        line.evidence),
+      let group = errors.entries.filter({ entry in entry.service == line.service }).group(
+        of: line.evidence),
       !group.isWarning
     else { return }
     let error = group.error(in: line.evidence).text

@@ -1,6 +1,7 @@
 import Basics
 import Diagnosis
 import Findings
+import ReportModel
 
 /// The part of a remedy that fits into a short report and is safe to follow.
 struct FixOutline {
@@ -115,6 +116,8 @@ struct FixOutline {
   var isOneChange: Bool {
     !steps.isEmpty
       && steps.dropFirst().allSatisfy { $0.kind == .automatic }
+      || steps.count == 2
+        && steps.allSatisfy { step in step.kind == .manual && step.command == nil }
   }
 
   /// The diff for the first step that edits, or else for the last step; empty for any other.

@@ -119,9 +119,9 @@ struct Story {
   private static let maxRoutes = 3
   private static let headlineErrorWidth = 160
 
-  init(_ report: TriageReport, faults: [Fault]? = nil) {
+  init(_ report: TriageReport) {
     let assessment = report.assessment
-    let faults = faults ?? Answer(report).faults
+    let faults = report.answer.faults
     let past = assessment.recovered.map { incident in
       let (root, cause) = (incident.root, incident.cause)
       let isRootKnown = incident.outage == nil ? !root.isEmpty : incident.basis != .unknown
@@ -158,7 +158,7 @@ struct Story {
       }
       events[index].period = Self.period(of: events[index], showsDays: showsDays)
       guard events[index].fault == nil else { continue }
-      events[index].group = (events[index].line?.evidence).flatMap(report.errors.entries.stating)
+      events[index].group = events[index].line.flatMap(report.errors.entries.group)
       events[index].shortenHeadline()
       guard events[index].kind == .past else { continue }
       guard let outage = events[index].outage, events[index].incident.sighting?.line == nil else {
@@ -182,7 +182,7 @@ struct Story {
     let parts = incident.byFault
     let quotedGroup = fault?.quotes.first?.group
     return parts.map { part in
-      let group = (part.outage?.line?.evidence).flatMap(errors.stating)
+      let group = (part.outage?.line).flatMap(errors.group)
       if parts.count > 1, group == nil || group != quotedGroup, let outage = part.outage {
         let headline = "\(part.root) \(part.stateOfRoot(in: outage))"
         return Event(kind: .present, incident: part, headline: headline, group: group)

@@ -38,19 +38,8 @@ enum ViewOptions {
     if !hasOutage, let line, line.line != nil, let words = plainWords(of: line.text) {
       return ["--grep", words, "--context", "5"]
     }
-    let hasErrors = report.errors.entries.contains {
-      !$0.isWarning && $0.status != .startup && $0.remembered.isEmpty
-    }
+    let hasErrors = report.answer.otherErrors.contains { !$0.isWarning && $0.remembered.isEmpty }
     return assessment.isBroken || past != nil || hasErrors ? ["--errors"] : nil
-  }
-
-  /// The options that choose the lines which a report was made of.
-  static func of(_ selection: SelectionSummary) -> [String] {
-    let period = [
-      selection.since.map { ["--since", word($0)] }, selection.until.map { ["--until", word($0)] },
-    ]
-    return period.flatMap { $0 ?? [] } + selection.services.flatMap { ["--service", $0] }
-      + selection.words.flatMap { ["--grep", $0] }
   }
 
   private static func word(_ time: Timestamp) -> String {

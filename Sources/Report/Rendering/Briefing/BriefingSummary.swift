@@ -14,7 +14,7 @@ struct BriefingSummary {
   private static let maxWidth = 300
 
   init(_ report: TriageReport, notes: [String]) {
-    let answer = Answer(report)
+    let answer = report.answer
     let faults = answer.faults.prefix(Self.maxFaults)
     let headlines = faults.map { fault in Self.headline(of: fault, in: report) }
     let dangers = report.assessment.remedies.compactMap(\.danger).filter { text in !text.isEmpty }

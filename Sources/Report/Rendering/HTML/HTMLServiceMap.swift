@@ -1,4 +1,5 @@
 import Findings
+import ReportModel
 
 /// The services as a drawing: each points to those that it depends on, and roots are marked.
 struct HTMLServiceMap: Drawing {

@@ -23,6 +23,7 @@ package struct JSONRenderer: Sendable {
       "schema": "logtriage.report/1",
       "tool": .object(tool(report)),
       "verdict": .string(assessment.verdict.rawValue),
+      "headline": .string(report.answer.headline),
       "summary": .string(assessment.summary),
       "services": .array(assessment.services.map { service($0, errors[$0.name] ?? []) }),
       "incidents": .array(assessment.incidents.flatMap(\.byFault).map(JSONOutages.incident)),
@@ -44,6 +45,9 @@ package struct JSONRenderer: Sendable {
       "remedies": .array(assessment.remedies.map(remedy)),
       "untriedProposal": report.proposal?.json ?? .null,
       "nextCheck": assessment.nextCheck.map(nextCheck) ?? .null,
+      "nextStep": report.answer.faults.first?.step.map { step in
+        .members(["text": .string(step.text), "command": .optional(step.command)])
+      } ?? .null,
       "readings": report.readings.map(table) ?? .null,
       "effects": .array(assessment.effects.map(effect)),
       "onset": assessment.onset.map(onset) ?? .null,

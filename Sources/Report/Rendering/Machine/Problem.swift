@@ -38,9 +38,10 @@ extension TriageReport {
     let byID = groups.byID
     let located = decisive.filter { !$0.places.isEmpty }
     let causes = assessment.causes.map { cause in
-      Problem(
+      let headline = answer.faults.first { fault in fault.cause == cause }?.headline ?? cause.title
+      return Problem(
         id: cause.id, title: cause.title,
-        text: cause.explanation.isEmpty ? cause.title : "\(cause.title)\n\n\(cause.explanation)",
+        text: cause.explanation.isEmpty ? headline : "\(headline)\n\n\(cause.explanation)",
         level: cause.confidence == .confirmed
           ? .error : cause.confidence == .likely ? .warning : .note,
         subjects: cause.subjects, evidence: cause.supporting.compactMap { byID[$0] },
@@ -68,7 +69,7 @@ extension TriageReport {
 
   /// The verdict itself, so that a pipeline shows a fault that no likely cause explains.
   private var faultWithoutCause: Problem {
-    let headline = Answer(self).headline
+    let headline = answer.headline
     return Problem(
       id: Problem.verdictID, title: headline, text: headline, level: .error, subjects: [],
       evidence: [], properties: ["kind": "verdict"], lines: decisive.map(\.evidence))

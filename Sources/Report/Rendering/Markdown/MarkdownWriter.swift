@@ -1,4 +1,5 @@
 import Findings
+import ReportModel
 
 /// Writes a section as Markdown; each text ends with a line break unless it is empty.
 struct MarkdownWriter {

@@ -7,10 +7,7 @@ package struct ErrorTable {
   private let list: ErrorList
   private var unnamed: UnnamedLog?
 
-  /// The rows of a short report, and those of a ticket.
-  private static let maxRows = (short: 5, ticket: 30)
-  /// The lines of a screen that the answer and the rows share; a row takes about two.
-  private static let screenLines = 20
+  private static let maxTicketRows = 30
 
   package init(_ list: ErrorList) { self.list = list }
 
@@ -20,73 +17,9 @@ package struct ErrorTable {
   package func text(columns: Int, usesColor: Bool) -> String {
     var page = TerminalPage(columns: columns, usesColor: usesColor)
     if list.entries.isEmpty { page.line("No errors or warnings.") }
-    write(list.entries, title: "Errors", isWhole: true, on: &page)
+    write(list.entries, on: &page)
     page.prose(omission, indent: 0, style: .faint)
     return page.text
-  }
-
-  /// Writes what the other errors add to the shown ones, and counts those that it leaves out.
-  ///
-  /// It only counts the errors in `told`, and those that repeat a shown one.
-  ///
-  /// - Returns: Whether there are any.
-  func write(
-    besides shown: [ShownError], of faults: [Fault], told: [ErrorList.Entry], command: String,
-    on page: inout TerminalPage
-  ) -> Bool {
-    let quoted = shown.compactMap(\.group)
-    let others = list.entries.filter { entry in !quoted.contains(entry) }
-    let byMention = Dictionary(grouping: others) { entry in
-      told.contains(entry) || faults.contains { fault in fault.accounts(for: entry) }
-    }
-    let remaining = RemainingErrors(byMention[false] ?? [], besides: shown)
-    let isOneError = faults.count == 1 || shown.count == 1
-    write(servicesWithCopy: remaining.otherServices, isOneError: isOneError, on: &page)
-    write(adjacent: remaining.adjacent, on: &page)
-    let all = Self.folded(remaining.unrelated)
-    // Beside a fault or a story, the rows must not push the answer off the screen.
-    let isAlone = faults.isEmpty && shown.isEmpty
-    let room = (Self.screenLines - page.lineCount) / 2
-    let rows = RemainingErrors.distinct(
-      all.filter { row in isAlone || !row.isWarning },
-      count: min(Self.maxRows.short, max(faults.contains { $0.cause == nil } ? 3 : 1, room)))
-    let rest =
-      all.filter { row in !rows.contains(row) }
-      + Self.folded(remaining.repeated + (byMention[true] ?? []))
-    guard !rows.isEmpty || room > 0 && !rest.isEmpty || !rest.allSatisfy(\.isWarning) else {
-      return !remaining.adjacent.isEmpty
-    }
-    if !rows.isEmpty { page.blank() }
-    write(rows, title: quoted.isEmpty ? "Errors" : "Other errors", isWhole: false, on: &page)
-    guard !rest.isEmpty else { return true }
-    let (adjective, noun) =
-      rest.allSatisfy(\.isWarning) ? ("other", "warning") : ("more", "message")
-    let isNothingShown = rows.isEmpty && faults.isEmpty && shown.isEmpty
-    let more = Phrase.count(rest.count, isNothingShown ? noun : "\(adjective) \(noun)")
-    page.line(
-      [("To list \(more): ", .faint), (SanitizedText.line(command), .plain)],
-      indent: rows.isEmpty ? 0 : 2)
-    return true
-  }
-
-  private func write(
-    servicesWithCopy names: [String], isOneError: Bool, on page: inout TerminalPage
-  ) {
-    guard !names.isEmpty else { return }
-    let error = isOneError ? "the same error" : "one of the errors above"
-    page.prose("\(Phrase.list(names, max: 5)) also logged \(error).", indent: 0)
-  }
-
-  private func write(adjacent lines: [ErrorList.Entry], on page: inout TerminalPage) {
-    guard let service = lines.first?.service else { return }
-    let lead =
-      list.services == 1
-      ? "Next to this error, the log also has:" : "Next to its error, \(service) also logged:"
-    page.blank()
-    page.prose(lead, indent: 0)
-    for line in lines {
-      page.quote(DecidingWords.of(line.error, width: 2 * (page.columns - 12)), around: nil)
-    }
   }
 
   /// The work, and the errors of no incident; beside those of an incident they are folded.
@@ -111,7 +44,7 @@ package struct ErrorTable {
   func blocks(of entries: [ErrorList.Entry], isWhole: Bool, listsWarnings: Bool = true) -> [Block] {
     let all = isWhole ? Self.joiningRoutes(entries) : Self.folded(entries)
     let listed = all.filter { entry in isWhole || listsWarnings || !entry.isWarning }
-    let rows = listed.prefix(isWhole ? .max : Self.maxRows.ticket).map { entry -> [Inline] in
+    let rows = listed.prefix(isWhole ? .max : Self.maxTicketRows).map { entry -> [Inline] in
       let error = [
         Inline(Self.label(of: entry)), Inline(code: entry.error.text),
         Inline(code: entry.code?.location ?? ""),
@@ -202,18 +135,29 @@ package struct ErrorTable {
     Phrase.number(entry.extent.count) + (entry.isPartial ? "+" : "")
   }
 
-  /// `errors --since` has its own meaning of "new"; in a report, it refers to the last start.
+  /// A report says what an error is new since; for `errors`, that may be the time of `--since`.
   private static func label(
     of entry: ErrorList.Entry, namesLevel: Bool = true, isInReport: Bool = true
   ) -> String {
-    let isOfStart = entry.status == .startup
     let words = [
-      entry.isNew && !(isInReport && isOfStart) ? "new" : nil,
-      entry.isWarning && namesLevel ? "warning" : nil,
-      isOfStart
-        ? "at start-up" : entry.isNew && isInReport ? "since the service last started" : nil,
+      entry.isNew ? "new" : nil, entry.isWarning && namesLevel ? "warning" : nil,
+      entry.isNew && isInReport ? "since the service last started" : nil,
     ].compactMap { $0 }
     return words.isEmpty ? "" : "(\(words.joined(separator: " ")))"
+  }
+
+  /// One error in a sentence: `api: TimeoutError (18 times, last at 01:58:30)`.
+  func sentence(of entry: ErrorList.Entry, width: Int) -> String {
+    let name = list.services == 1 ? "" : entry.service + ": "
+    let times =
+      entry.extent.count > 1
+      ? "\(Self.count(of: entry)) times, last at " : entry.extent.last.time == nil ? "" : "at "
+    let time = last(of: entry)
+    let details = [entry.code?.location, time.isEmpty ? nil : times + time].compactMap(\.self)
+    let end = details.isEmpty ? "" : " (\(details.joined(separator: "; ")))"
+    let room = max(width / 2, width - DisplayWidth.of(name + end))
+    return name + (entry.isWarning ? "warning: " : "") + DecidingWords.of(entry.error, width: room)
+      + end
   }
 
   /// The time of day, with the date unless the logs end on that day; without a time, the line.
@@ -226,13 +170,11 @@ package struct ErrorTable {
     return String(isLastDay ? clock.dropFirst(11) : clock.dropFirst(5).dropLast(3))
   }
 
-  private func write(
-    _ entries: [ErrorList.Entry], title: String, isWhole: Bool, on page: inout TerminalPage
-  ) {
+  private func write(_ entries: [ErrorList.Entry], on page: inout TerminalPage) {
     guard !entries.isEmpty else { return }
     let hasErrors = !entries.allSatisfy(\.isWarning)
     let cells =
-      [[hasErrors ? title : "Warnings", "count", "last at"]]
+      [[hasErrors ? "Errors" : "Warnings", "count", "last at"]]
       + entries.map { entry in
         let name = list.services == 1 ? "" : entry.service
         return [
@@ -250,17 +192,14 @@ package struct ErrorTable {
     let hang = page.columns - column < 36 ? 4 : column
     page.line(fronts[0], .strong)
     for (entry, front) in zip(entries, fronts.dropFirst()) {
-      let label = Self.label(of: entry, namesLevel: hasErrors, isInReport: !isWhole)
-      let room = page.columns - hang
-      // About two lines; a message that is cut to one can rarely be understood.
-      let width = 2 * room - 8
-      let message = isWhole ? entry.error.text : DecidingWords.of(entry.error, width: width)
-      let work = isWhole && entry.id != nil ? entry.work.filter { !$0.isEmpty } : []
+      let label = Self.label(of: entry, namesLevel: hasErrors, isInReport: false)
+      let work = entry.id != nil ? entry.work.filter { !$0.isEmpty } : []
       let details = [
         entry.code?.location, work.isEmpty ? nil : "fails " + Phrase.list(work, max: 3),
       ].compactMap { $0 }
       let text =
-        "\(label) \(message) " + (details.isEmpty ? "" : "(\(details.joined(separator: "; ")))")
+        "\(label) \(entry.error.text) "
+        + (details.isEmpty ? "" : "(\(details.joined(separator: "; ")))")
       page.labelled(
         front, entry.status == .current ? .bad : .faint, text, hang: hang,
         gap: column - DisplayWidth.of(front))

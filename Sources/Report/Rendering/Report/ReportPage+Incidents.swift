@@ -145,9 +145,8 @@ extension ReportPage {
       rows.isEmpty ? [] : [.details(summary: summary, table.blocks(of: rows, isWhole: isWhole))]
     }
     let errors = entries.dropFirst().filter { entry in !entry.isWarning }
-    let original = first.isWarning ? [] : [ShownError(row: first)]
     // The table gives one row to an error that several services share.
-    let repeated = RemainingErrors(errors, besides: original).repeated.filter { $0.id != first.id }
+    let repeated = errors.filter { entry in entry.id != first.id && entry.isPart(of: first) }
     let shown = [first] + errors.filter { entry in !repeated.contains(entry) }
     return table.blocks(of: shown, isWhole: isWhole)
       + folded("Other lines of the same error", repeated)
@@ -158,9 +157,13 @@ extension ReportPage {
   private func relatedLines(_ around: LinesAround) -> LinesAround {
     let interpreter = TextInterpreter()
     let background = report.errors.entries.filter(\.isBackground).map(\.error.message)
-    let limits = background + [around.marked ?? ""]
+    let limits = (background + [around.marked ?? ""]).map { text in
+      ErrorWords(text.filter { !$0.isNumber })
+    }
     func belongsToError(_ line: LinesAround.Line) -> Bool {
-      interpreter.summary(of: line.text).work == nil && !limits.contains(where: line.text.overlaps)
+      let words = ErrorWords(line.text.filter { !$0.isNumber })
+      return interpreter.summary(of: line.text).work == nil
+        && !limits.contains { words.sharesReason(with: $0) }
     }
     var result = around
     result.before = around.before.reversed().prefix(while: belongsToError).reversed()

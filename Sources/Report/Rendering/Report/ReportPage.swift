@@ -22,8 +22,8 @@ struct ReportPage {
   private static let maxFaults = 12
 
   init(_ report: TriageReport, isWhole: Bool = true) {
-    answer = Answer(report)
-    story = Story(report, faults: answer.faults)
+    answer = report.answer
+    story = Story(report)
     self.report = report.withLiveSources
     self.isWhole = isWhole
     findings = FindingIndex(self.report)
@@ -58,7 +58,7 @@ struct ReportPage {
 
   /// The locations of the lines that the answer shows.
   var quotedLocations: Set<String> {
-    let faults = FaultSelection(report).faults.prefix(Self.maxFaults)
+    let faults = answer.faults.prefix(Self.maxFaults)
     return Set(faults.flatMap { $0.quotes.map(\.evidence.location) + $0.excerpts.map(\.location) })
   }
 
@@ -101,6 +101,8 @@ struct ReportPage {
       [.list(.places, quotes + excerpts), .bullets(facts(of: fault))]
       + fault.blamedChanges.flatMap(\.blocks)
       + fault.coincidenceNote.asList.map { Block.paragraph("Note: \($0).") }
+      + (fault.step?.text).asList.map { text in Block.paragraph("Next: \(text)") }
+      + (fault.step?.command).asList.map(Block.command)
     guard answer.faults.count > 1,
       let index = assessment.remedies.firstIndex(where: { $0 == fault.remedy })
     else { return blocks }

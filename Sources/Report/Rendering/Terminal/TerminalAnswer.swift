@@ -1,9 +1,10 @@
 import Diagnosis
 import Findings
+import ReportModel
 
 /// Lays out the short answer: one block for each fault, as a compiler prints its errors.
 struct TerminalAnswer {
-  let answer: Answer
+  let report: TriageReport
   /// The command that prints every step of a fix; nil to refer to `--verbose` instead.
   let fixCommand: String?
   /// Whether that command can also apply a fix.
@@ -13,8 +14,29 @@ struct TerminalAnswer {
   /// Whether to suggest a language model for a fault without a known fix.
   let suggestsModel: Bool
 
-  static let maxFaults = 5
+  private static let maxFaults = 5
   private static let maxTableRows = 4
+  private static let maxOtherErrors = 2
+
+  private var answer: Answer { report.answer }
+
+  /// A later fault gets a block if it has more to show than its error, and one line otherwise.
+  private var faults: (blocks: [Fault], lines: [Fault]) {
+    var (blocks, lines) = (Array(answer.faults.prefix(1)), [Fault]())
+    for fault in answer.faults.prefix(Self.maxFaults).dropFirst() {
+      let isAdviceNew =
+        fault.remedy != nil && !blocks.contains { $0.remedy?.steps == fault.remedy?.steps }
+      let hasDetails =
+        fault.check != nil || !fault.excerpts.isEmpty || !fault.changes.isEmpty
+        || report.instruction(for: fault) != nil
+      if isAdviceNew || hasDetails || report.isLive {
+        blocks.append(fault)
+      } else {
+        lines.append(fault)
+      }
+    }
+    return (blocks, lines)
+  }
 
   /// Writes the verdict and the faults.
   func write(on page: inout TerminalPage) {
@@ -22,7 +44,8 @@ struct TerminalAnswer {
     for caveat in answer.caveats where limitsVerdict(caveat) {
       page.remark("note", .caution, caveat)
     }
-    for (index, fault) in answer.faults.prefix(Self.maxFaults).enumerated() {
+    let blocks = faults.blocks
+    for (index, fault) in blocks.enumerated() {
       if index > 0 {
         page.blank()
         headline(fault.headline, id: fault.cause?.id, on: &page)
@@ -30,43 +53,48 @@ struct TerminalAnswer {
       page.blank()
       evidence(of: fault, on: &page)
       if fault.effects.last?.table == nil { page.blank() }
-      advice(for: fault, after: answer.faults[..<index], on: &page)
-      if index == 0, let step = stepWithoutKnownFix { page.remark("next", .note, step) }
+      advice(for: fault, after: blocks[..<index], on: &page)
+      if let step = fault.step { page.remark(step) }
+      if index == 0, let step = lastResort { page.remark("next", .note, step) }
       if let note = fault.coincidenceNote { page.remark("note", .note, note) }
-    }
-    if answer.faults.count > Self.maxFaults {
-      let rest = answer.faults.dropFirst(Self.maxFaults).compactMap(\.services.first)
-      page.remark("note", .note, "--verbose shows more faults, in \(Phrase.list(rest, max: 8))")
     }
   }
 
-  /// What to do if no rule knows the repair of the first fault.
-  private var stepWithoutKnownFix: String? {
-    guard let fault = answer.faults.first, fault.remedy == nil, fault.check == nil else {
-      return nil
+  /// What to do about a first fault without any step.
+  private var lastResort: String? {
+    guard let fault = answer.faults.first, fault.remedy == nil, fault.check == nil,
+      fault.step == nil
+    else { return nil }
+    if faults.blocks.contains(where: \.hasFix) {
+      return "Fix the fault below first, then run logtriage again."
     }
-    if answer.faults.prefix(Self.maxFaults).contains(where: \.hasFix) {
-      return "No known fix for this error. Fix the fault below first, then run logtriage again."
-    }
-    guard suggestsModel else { return nil }
-    let start = fault.mayBeOver ? "If the error comes back, rerun" : "No known fix. Rerun"
-    return "\(start) with --format prompt to get a prompt to paste into an AI chat, "
-      + "or with --ask COMMAND to send it to your command-line AI tool."
+    return suggestsModel ? "To ask a language model, add --format prompt or --ask COMMAND." : nil
   }
 
   /// Whether a caveat follows the verdict at once; the others must not delay a fault's evidence.
   private func limitsVerdict(_ caveat: String) -> Bool {
-    answer.faults.isEmpty || caveat == answer.filterCaveat
+    answer.faults.isEmpty || caveat == report.selection?.sentence
   }
 
+  /// Writes the other faults and errors, and then the notes.
   func writeRemarks(on page: inout TerminalPage) {
+    let (lines, width) = (faults.lines, 2 * (page.columns - 12))
+    for fault in lines {
+      let place = fault.quotes.first.map { quote in " (\(quote.citation))" } ?? ""
+      page.remark(
+        "also", .bad, Wrapping.cutAfterWord(fault.headline, width: width - place.count) + place)
+    }
+    let unshown = answer.faults.dropFirst(Self.maxFaults).compactMap(\.services.first)
+    if !unshown.isEmpty {
+      page.remark("note", .note, "--verbose shows more faults, in \(Phrase.list(unshown, max: 8))")
+    }
+    for entry in answer.otherErrors.prefix(max(0, Self.maxOtherErrors - lines.count)) {
+      page.remark("also", .faint, ErrorTable(report.errors).sentence(of: entry, width: width))
+    }
     for caveat in answer.caveats where !limitsVerdict(caveat) {
       page.remark("note", .caution, caveat)
     }
-    for remark in answer.remarks {
-      page.remark(remark.label.rawValue, remark.label == .risk ? .caution : .note, remark.text)
-      page.verbatim(remark.command ?? "", indent: 7) { _ in .note }
-    }
+    for remark in answer.remarks { page.remark(remark) }
   }
 
   private func headline(_ text: String, id: String?, on page: inout TerminalPage) {
@@ -80,13 +108,13 @@ struct TerminalAnswer {
     // So does an error of Docker, whose paths and names are in no log.
     let isOfCommand = fault.cause?.isComposeState == true && fault.cause?.service == nil
     let isShort = fault.cause?.confidence == .confirmed && !isOfCommand
-    let width = (page.columns - 12) * (isShort ? 2 : 5)
     for quote in fault.quotes {
       let frequency = quote.frequency.map { " (\($0))" } ?? ""
       page.location(
         (quote.isInHeadline ? "Logged at " : "") + quote.citation + frequency,
         link: links[quote.evidence.source])
       guard !quote.isInHeadline else { continue }
+      let width = (page.columns - 12) * (isShort || quote.details != nil ? 2 : 4)
       page.quote(quote.textBelowHeadline(width: width), around: quote.evidence.around)
     }
     for excerpt in fault.excerpts where !Self.isInDiff(excerpt, of: fault) {
@@ -195,6 +223,19 @@ extension TerminalPage {
   /// Writes `label: text`, the following lines aligned with the text.
   mutating func remark(_ label: String, _ style: TextStyle, _ text: String) {
     labelled(label + ":", style, text, hang: label.count + 2, gap: 1)
+  }
+
+  /// Writes a remark, with a short command beside it and a long one below.
+  mutating func remark(_ remark: Answer.Remark) {
+    let label = remark.label.rawValue + ": "
+    let command = SanitizedText.line(remark.command ?? "")
+    if remark.label == .next, !command.isEmpty,
+      DisplayWidth.of(label + remark.text + command) + 2 <= columns
+    {
+      return line([(label, .note), (remark.text + "  ", .plain), (command, .note)], indent: 0)
+    }
+    self.remark(remark.label.rawValue, remark.label == .risk ? .caution : .note, remark.text)
+    verbatim(remark.command ?? "", indent: 7) { _ in .note }
   }
 
   /// Writes a quoted line behind a bar, with its context lines if requested.

@@ -1,6 +1,7 @@
 import Basics
 import Diagnosis
 import Findings
+import ReportModel
 
 /// The answer in at most three lines for each fault: the service, its line, and the fix.
 ///
@@ -50,6 +51,7 @@ struct TerminalBrief {
   }
 
   private func advice(for fault: Fault, on page: inout TerminalPage) {
+    if let step = fault.step, step.command == nil { page.line("next: " + step.text) }
     guard let cause = fault.cause else { return }
     guard let remedy = fault.remedy else { return page.line("[\(cause.id)]", .faint, indent: 2) }
     // The warning comes first, so that a narrow terminal cannot cut it off.

@@ -1,4 +1,5 @@
 import Findings
+import ReportModel
 
 /// Builds terminal output, wrapped to the width except for commands and diffs.
 struct TerminalPage {

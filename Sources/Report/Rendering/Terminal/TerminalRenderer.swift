@@ -28,8 +28,10 @@ package struct TerminalRenderer: Sendable {
   package var canAskModel = false
   /// The words by which another command reads the same input; nil where it cannot be read again.
   package var source: [String]?
-  /// The URL of each input that the terminal can open, by its path in the report.
+  /// The URL of each input that the user can open, by its path in the report.
   package var links: [String: String] = [:]
+  /// Whether a terminal shows the output, so that it can link those inputs.
+  package var writesLinks: Bool = false
 
   /// Creates a renderer for a width in cells; less than 40 is taken as 40.
   package init(columns: Int = 80, usesColor: Bool = false, detail: Detail = .normal) {
@@ -38,59 +40,56 @@ package struct TerminalRenderer: Sendable {
     self.detail = detail
   }
 
-  private func command(_ name: String, _ options: [String] = []) -> String {
-    ShellWord.line(["logtriage", name] + (source ?? []) + options) ?? "logtriage \(name)"
-  }
-
-  /// Whether the work of the whole logs says something that the faults do not; `--verbose` has it always.
-  private static func doesWorkAdd(to faults: [Fault], _ errors: ErrorList) -> Bool {
-    let hasWork = !errors.work.isEmpty || !errors.otherWork.phrases.isEmpty
-    guard !faults.isEmpty else { return hasWork }
-    // Beside a fault, a count of successful requests would only seem to contradict it.
-    return errors.work.contains { work in work.failed > 0 }
-      && faults.allSatisfy { fault in fault.countedWork == nil }
-  }
-
   /// Returns the whole text, ending with a line break.
   package func render(_ report: TriageReport) -> String {
     var page = TerminalPage(columns: columns, usesColor: usesColor)
     switch detail {
     case .brief:
-      TerminalBrief(answer: Answer(report)).write(on: &page)
+      TerminalBrief(answer: report.answer).write(on: &page)
       report.proposal?.write(on: &page, fixCommand: nil)
     case .normal:
-      let story = TerminalStory(report)
-      let answer = TerminalAnswer(
-        answer: story.answer, fixCommand: fixCommand, canApply: canApply, links: links,
-        suggestsModel: canAskModel && report.proposal == nil)
-      answer.write(on: &page)
-      report.proposal?.write(on: &page, fixCommand: canApply ? fixCommand : nil)
-      story.writeOutages(on: &page)
-      let errors = ErrorTable(report.errors)
-      let faults = Array(story.answer.faults.prefix(TerminalAnswer.maxFaults))
-      let hasErrors = errors.write(
-        besides: faults.isEmpty ? story.shownErrors : faults.flatMap(\.shownErrors), of: faults,
-        told: story.errorsInNotes
-          + (faults.isEmpty ? story.countedResponses : story.errorsOfPastIncidents),
-        command: command("errors", report.selection.map(ViewOptions.of) ?? []), on: &page)
-      let hasRows = story.writeActivity(belowErrors: hasErrors, on: &page)
-      answer.writeRemarks(on: &page)
-      let addsToFaults = Self.doesWorkAdd(to: faults, report.errors)
-      if !hasRows && addsToFaults || report.errors.otherWork.unread > 0, let work = errors.work {
-        page.remark("traffic", .faint, work)
-      }
-      if let novelty = report.novelty {
-        page.write(NoveltyText(novelty).section(shortFor: page.columns))
-      }
-      let quotes = faults.first?.quotes ?? []
-      let quote = quotes.first { $0.evidence.line != nil } ?? quotes.first
-      if source != nil, let options = ViewOptions.of(report, quoting: quote) {
-        page.line(
-          [("see: ", .note), (SanitizedText.line(command("view", options)), .plain)], indent: 0)
-      }
+      write(short: report, on: &page)
     case .verbose:
       return ReportPage(report).document.text(columns: columns, usesColor: usesColor)
     }
     return page.text
+  }
+
+  private func write(short report: TriageReport, on page: inout TerminalPage) {
+    let answer = TerminalAnswer(
+      report: report, fixCommand: fixCommand, canApply: canApply, links: writesLinks ? links : [:],
+      suggestsModel: canAskModel && report.proposal == nil)
+    let faults = report.answer.faults
+    answer.write(on: &page)
+    report.proposal?.write(on: &page, fixCommand: canApply ? fixCommand : nil)
+    var hasRows = false
+    if faults.isEmpty {
+      let story = TerminalStory(report)
+      story.writeOutages(on: &page)
+      hasRows = story.writeActivity(on: &page)
+    }
+    answer.writeRemarks(on: &page)
+    let hasWork = !report.errors.work.isEmpty || !report.errors.otherWork.phrases.isEmpty
+    if faults.isEmpty, hasWork && !hasRows || report.errors.otherWork.unread > 0,
+      let work = ErrorTable(report.errors).work
+    {
+      page.remark("traffic", .faint, work)
+    }
+    if let novelty = report.novelty {
+      page.write(NoveltyText(novelty).section(shortFor: page.columns))
+    }
+    if let command = viewCommand(for: report) {
+      page.line([("see: ", .note), (SanitizedText.line(command), .plain)], indent: 0)
+    }
+  }
+
+  /// The command that prints the lines behind the answer; nil where the reader has a file and a line.
+  private func viewCommand(for report: TriageReport) -> String? {
+    let quote = report.answer.faults.first?.quotes.first { quote in quote.evidence.line != nil }
+    let cited = quote?.evidence ?? report.answer.otherErrors.first?.sample
+    guard let source, cited.flatMap({ line in links[line.source] }) == nil,
+      let options = ViewOptions.of(report, quoting: quote)
+    else { return nil }
+    return ShellWord.line(["logtriage", "view"] + source + options)
   }
 }

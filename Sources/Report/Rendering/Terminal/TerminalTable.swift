@@ -1,5 +1,6 @@
 package import Diagnosis
 import Findings
+import ReportModel
 
 /// Lays out a small table within a given width.
 package struct TerminalTable {

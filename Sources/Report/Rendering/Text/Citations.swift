@@ -30,7 +30,3 @@ extension TriageReport {
     return kinds.isEmpty ? "secrets are hidden" : "redacted: " + kinds.joined(separator: ", ")
   }
 }
-
-extension [FindingGroup] {
-  var byID: [String: FindingGroup] { Dictionary(map { ($0.id, $0) }) { first, _ in first } }
-}

@@ -6,8 +6,6 @@ import ReportModel
 struct LookedAt {
   /// `3 logs (2,406 lines), the API of 3 nodes; 1 input not used`.
   let sentence: String
-  /// Whether logs were the only input.
-  let isLogsOnly: Bool
 
   init(_ report: TriageReport) {
     let used = report.inputs.filter(\.used)
@@ -31,7 +29,7 @@ struct LookedAt {
       format == "other"
         ? Phrase.count(count, "other file") : count == 1 ? format : "\(format) (\(count) files)"
     }
-    isLogsOnly =
+    let isLogsOnly =
       !logs.isEmpty && read.count == 1
       && !report.coverage.contains(Coverage("inspect", .present))
     let unused = report.inputs.count - used.count

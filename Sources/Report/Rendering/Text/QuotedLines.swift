@@ -1,4 +1,5 @@
 import Findings
+import ReportModel
 
 /// A quoted line with those around it, numbered as in its file.
 enum QuotedLines {

@@ -5,7 +5,7 @@ package import ReportModel
 extension TriageReport {
   /// The headline of each fault with its line, and the edit before them, for a later report to recall.
   package var faultSummary: (text: String, change: String?) {
-    let faults = Answer(self).faults.prefix(3)
+    let faults = answer.faults.prefix(3)
     let texts = faults.map { fault in
       fault.headline + (fault.quotes.first.map { " (\($0.text(width: 140)))" } ?? "")
     }
@@ -15,12 +15,9 @@ extension TriageReport {
     return (texts.isEmpty ? assessment.sentence : texts.joined(separator: ". "), change)
   }
 
-  /// The sentence after the verdict.
-  package var headline: String { Answer(self).headline }
-
   /// For a notification: the line of a file and the change that the report shows for an incident.
   package func placeLines(of root: String) -> [String] {
-    let faults = FaultSelection(self).faults
+    let faults = answer.faults
     guard let fault = faults.first(where: { $0.root == root })
     else { return [] }
     var lines: [String] = []

@@ -1,5 +1,6 @@
 import Diagnosis
 package import Findings
+import ReportModel
 
 /// Writes watch events as lines of text.
 package struct WatchPage: Sendable {

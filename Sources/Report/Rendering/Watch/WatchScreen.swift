@@ -1,4 +1,5 @@
 import Findings
+import ReportModel
 
 /// The state and layout of the full-screen watch view.
 ///

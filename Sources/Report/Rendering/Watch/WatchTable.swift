@@ -1,4 +1,5 @@
 import Findings
+import ReportModel
 
 /// The service table of the watch screen, fitted to the terminal's width.
 struct WatchTable {

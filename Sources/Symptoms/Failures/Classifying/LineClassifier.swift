@@ -42,7 +42,7 @@ struct LineClassifier {
       record[index].objects.insert(field.messageText, at: 0)
       record[index].evidence = Evidence(
         source: field.evidence.source, line: field.evidence.line, time: field.evidence.time,
-        text: field.messageText + record[index].evidence.text)
+        text: field.messageText + record[index].evidence.text, errorKey: field.evidence.errorKey)
     }
   }
 
@@ -67,7 +67,8 @@ struct LineClassifier {
       }
       result.evidence = Evidence(
         source: result.evidence.source, line: result.evidence.line, time: result.evidence.time,
-        text: ([result.evidence.text] + details.map(String.init)).joined(separator: " "))
+        text: ([result.evidence.text] + details.map(String.init)).joined(separator: " "),
+        errorKey: candidate.errorKey)
     }
     // A missing table is everyday for a database, and a fault in the client that raises it.
     let isRaisedByClient = line.knownClass == .databaseNotPrepared && line.isException
@@ -107,7 +108,8 @@ struct LineClassifier {
     return ClassifiedLine(
       evidence: Evidence(
         source: candidate.source, line: candidate.lineNumber(at: offset), time: candidate.time,
-        text: Self.shortened(offset == 0 ? candidate.written : line, around: matches.focus)),
+        text: Self.shortened(offset == 0 ? candidate.written : line, around: matches.focus),
+        errorKey: candidate.errorKey),
       messageText: line, candidate: candidate, offset: offset, score: features.score,
       failureClass: top?.failureClass, quality: top?.quality ?? .none,
       weights: matches.classes.map { ($0.failureClass, $0.weight) },

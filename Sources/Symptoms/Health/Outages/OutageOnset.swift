@@ -309,7 +309,7 @@ extension ServiceTimeline {
     let isLatest = kind.bursts.kept.dropFirst().last?.first == place
     let evidence = Evidence(
       source: isLatest ? kind.latest?.source ?? kind.source : kind.source, line: place.line,
-      time: place.time, text: message(of: kind))
+      time: place.time, text: message(of: kind), errorKey: kind.first.errorKey)
     return DecisiveLine(service: name, evidence: evidence)
   }
 }

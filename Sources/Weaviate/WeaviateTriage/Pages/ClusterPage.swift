@@ -1,5 +1,6 @@
 import Diagnosis
 import Rendering
+import ReportModel
 package import Weaviate
 
 /// A cluster survey as text for a terminal, and as Markdown.

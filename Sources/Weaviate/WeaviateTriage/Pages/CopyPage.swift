@@ -1,4 +1,5 @@
 import Findings
+import ReportModel
 import WeaviateAdmin
 import Rendering
 package import WeaviateCopy

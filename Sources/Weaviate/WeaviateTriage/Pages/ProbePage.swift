@@ -1,3 +1,4 @@
+import ReportModel
 import Weaviate
 import Intake
 import Rendering

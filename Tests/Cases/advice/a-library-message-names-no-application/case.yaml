@@ -1,5 +1,5 @@
 # The message of a library or a server has a general fix, whichever applications also have a rule for it.
-- run: logtriage ./prisma.log
+- run: logtriage ./prisma.log --width 200
   output:
     has: ['fix:', database URL]
     lacks: [linkwarden, PostgreSQL, 'hint:']

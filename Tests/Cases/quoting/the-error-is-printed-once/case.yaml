@@ -1,4 +1,4 @@
-# An error is printed once and as text. Data that it quotes, and a further reason, are kept.
+# An error is printed once and as text. Data that it quotes, is kept, and --verbose has the lines next to it.
 - run: logtriage ./object.log --width 200
   output:
     has: 'cannot open the ledger: the ledger is sealed (code=30)'
@@ -9,8 +9,8 @@
 - run: logtriage ./exit.log
   output:
     has: permission denied
-    lacks: Other errors
-- run: logtriage ./reason.log --width 200
+    lacks: 'also:'
+- run: logtriage ./reason.log --width 200 --verbose
   output:
     has: the month has already been closed
 - run: logtriage ./long.log --width 300

@@ -2,7 +2,7 @@
 - run: logtriage ./between-successes.log --width 200
   status: 1
   output:
-    has: 'fails: ZeroDivisionError'
+    has: '.log: ZeroDivisionError'
 - run: logtriage ./second-fault.log --width 200
   status: 1
   output:

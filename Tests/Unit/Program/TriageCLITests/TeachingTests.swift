@@ -44,7 +44,7 @@ struct TeachingTests {
   @Test func theReportHasMeaningAndFixAndNamesTheFolder() throws {
     #expect(!Self.run(folder.path).output.contains("lacks its tariffs"))
     try teach()
-    let report = Self.run(folder.path).output
+    let report = Self.run(folder.path, "--width", "300").output
     #expect(report.prefix { $0 != "\n" }.contains("Epoch 7 lacks its tariffs"), "\(report)")
     #expect(report.contains("exec ledger import 7") && report.contains(".logtriage"), "\(report)")
   }

@@ -54,7 +54,7 @@ struct TicketIncidentTests {
     #expect(parts.map { $0.contains("card declined") } == [false, true])
   }
 
-  @Test(arguments: [("/that.log", "the container that wrote that.log"), ("", "that")])
+  @Test(arguments: [("/that.log", "that.log: "), ("", "that fails: ")])
   func aFileNamesAServiceOnlyInAFolderOfLogs(operand: String, subject: String) throws {
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }

@@ -15,7 +15,7 @@ struct TicketTests {
     let path = Repository.root.appending(path: "samples/\(sample)").path()
     let terminal = Terminal(environment: [:], outputIsTerminal: false)
     return try TriageKnowledge([:], adding: []).analyze([.path(path)], terminal: terminal)
-      .outcome.report
+      .outcome.report.answered()
   }
 
   private func expectOrder(_ parts: [String], in text: String) throws {
@@ -61,7 +61,7 @@ struct TicketTests {
   @Test(arguments: ["api", "db"]) func aCauseElsewhereLeavesTheRootAsItIs(name: String) throws {
     var report = try report("postgres-wrong-password")
     report.assessment.causes[0].service = name
-    let html = HTMLRenderer().render(report)
+    let html = HTMLRenderer().render(report.answered())
     #expect(
       html.contains("<h1>orders, 2026-11-23: \(name)") && html.contains("The fault begins at api."))
     #expect(html.contains("the cause of the failure of api is here") == (name == "db"))

@@ -56,15 +56,15 @@ struct ActivityChartTests {
   }
 
   @Test func onlyTheFailingServiceHasBars() {
-    let lines = TerminalRenderer(detail: .verbose).render(Self.report(Self.rows)).split(
+    let lines = TerminalRenderer(detail: .verbose).renderAnswer(Self.report(Self.rows)).split(
       separator: "\n")
     let barred = lines.filter { $0.contains("█") }
     #expect(barred.count == 1 && barred.allSatisfy { $0.contains("web") && $0.count <= 80 })
   }
 
   @Test func aTicketHasTheChartAsText() {
-    #expect(MarkdownRenderer().render(Self.report(Self.rows)).contains("█"))
-    #expect(!MarkdownRenderer().render(Self.report([Self.row("db")])).contains("█"))
+    #expect(MarkdownRenderer().renderAnswer(Self.report(Self.rows)).contains("█"))
+    #expect(!MarkdownRenderer().renderAnswer(Self.report([Self.row("db")])).contains("█"))
   }
 
   @Test(arguments: [(4.0, true), (0.03, false)])
@@ -74,7 +74,7 @@ struct ActivityChartTests {
       intervals.add(at: Self.time(second), status: 200, seconds: second > 180 ? seconds : 0.02)
     }
     let report = Self.report([ActivityTable.Row("web", intervals: intervals)])
-    #expect(MarkdownRenderer().render(report).contains("·~~") == isMarked)
+    #expect(MarkdownRenderer().renderAnswer(report).contains("·~~") == isMarked)
   }
 
   @Test(arguments: [(true, "240 requests, 9 failed"), (false, "lately")])
@@ -96,7 +96,7 @@ struct ActivityChartTests {
   }
 
   @Test func aPageDescribesWhatItDraws() {
-    let html = HTMLRenderer().render(Self.report(Self.rows))
+    let html = HTMLRenderer().renderAnswer(Self.report(Self.rows))
     #expect(html.contains("aria-label=\"web: 30 failed requests and 0 errors in all\""))
   }
 

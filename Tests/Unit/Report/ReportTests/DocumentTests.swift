@@ -1,3 +1,4 @@
+import Analysis
 @testable import Diagnosis
 import Findings
 @testable import Rendering
@@ -79,7 +80,7 @@ struct DocumentTests {
     var report = TriageReport.splitCluster
     report.assessment.causes[0].absent = ["weaviate/never-logged"]
     report.assessment.risks[0].command = "docker compose up -d node9"
-    let text = form.text(of: ReportPage(report).document)
+    let text = form.text(of: ReportPage(report.answered()).document)
     for part in [
       "weaviate/never-logged", "up -d node9", "Nothing is lost yet", "silently lost", "NUL bytes",
       "http://localhost:8081", "no docker events were saved", "gossip works",
@@ -97,6 +98,8 @@ struct DocumentTests {
         id: "a/b", title: "b", because: "\"\(message)\" is routine.",
         evidence: ["weaviate/entering-leader-state"], misleadingMessage: isNamed ? message : nil)
     ]
-    #expect(Answer(report).faults[0].facts.contains { $0.hasPrefix("Not the cause") } == isNamed)
+    #expect(
+      report.answered().answer.faults[0].facts.contains { $0.hasPrefix("Not the cause") } == isNamed
+    )
   }
 }

@@ -13,13 +13,13 @@ import FoundationXML
 struct HTMLRendererTests {
   @Test func textMatchesTheGoldenFile() throws {
     try expectGolden(
-      HTMLRenderer().render(.splitCluster),
+      HTMLRenderer().renderAnswer(.splitCluster),
       at: "Tests/Unit/Report/ReportTests/Goldens/split-cluster.html")
   }
 
   @Test(arguments: MarkdownRendererTests.reports.indices)
   func pageIsWellFormedAndMakesNoRequest(index: Int) {
-    let html = HTMLRenderer().render(MarkdownRendererTests.reports[index])
+    let html = HTMLRenderer().renderAnswer(MarkdownRendererTests.reports[index])
     let reader = PageReader()
     let parser = XMLParser(data: Data(html.utf8))
     parser.delegate = reader
@@ -33,7 +33,8 @@ struct HTMLRendererTests {
   }
 
   @Test func theHeadNamesTheServiceItsLineAndTheFix() throws {
-    let head = try #require(HTMLRenderer().render(.twoIncidents).split(separator: "<main").first)
+    let head = try #require(
+      HTMLRenderer().renderAnswer(.twoIncidents).split(separator: "<main").first)
     for part in ["<h1>api: ", "logs/api.log:23", "&lt;password-2&gt;", "<a href=\"#fix\">Fix"] {
       #expect(head.contains(part), "\(part)")
     }
@@ -45,7 +46,7 @@ struct HTMLRendererTests {
     for index in report.assessment.services.indices where !hasDependencies {
       report.assessment.services[index].dependsOn = []
     }
-    let html = HTMLRenderer().render(report)
+    let html = HTMLRenderer().renderAnswer(report)
     #expect(html.contains("The fault begins at api.") == hasDependencies)
     #expect(html.contains("<td>answers 502</td>"))
   }
@@ -60,7 +61,7 @@ struct HTMLRendererTests {
 
   @Test(arguments: ["text", "muted", "link", "bad", "caution", "good", "note", "added", "removed"])
   func everyTextCanBeReadInBothSchemes(name: String) {
-    let page = HTMLRenderer().render(.splitCluster)
+    let page = HTMLRenderer().renderAnswer(.splitCluster)
     func colors(_ name: String) -> [String] {
       page.ranges(of: "--\(name): ").map { String(page[$0.upperBound...].prefix(7)) }
     }

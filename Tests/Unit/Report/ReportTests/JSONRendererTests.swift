@@ -11,15 +11,15 @@ struct JSONRendererTests {
   @Test(arguments: TerminalRendererTests.reports.indices)
   func textMatchesTheGoldenFile(index: Int) throws {
     let (name, report) = TerminalRendererTests.reports[index]
-    let text = JSONRenderer().render(report)
+    let text = JSONRenderer().renderAnswer(report)
     try expectGolden(text, at: "Tests/Unit/Report/ReportTests/Goldens/\(name).json")
-    #expect(text == JSONRenderer().render(report))
+    #expect(text == JSONRenderer().renderAnswer(report))
   }
 
   @Test(arguments: TerminalRendererTests.reports.indices)
   func anotherReaderReadsTheSameValues(index: Int) throws {
     let report = TerminalRendererTests.reports[index].report
-    let text = JSONRenderer().render(report)
+    let text = JSONRenderer().renderAnswer(report)
     let object = try #require(
       JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any])
     #expect(object["schema"] as? String == "logtriage.report/1")
@@ -42,7 +42,7 @@ struct JSONRendererTests {
   }
 
   @Test func findingsOfOneIdStandTogether() throws {
-    let text = JSONRenderer().render(.splitCluster)
+    let text = JSONRenderer().renderAnswer(.splitCluster)
     let object = try #require(
       JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any])
     let findings = try #require(object["findings"] as? [[String: Any]])

@@ -1,3 +1,4 @@
+import ReportModel
 @testable import Rendering
 import Testing
 

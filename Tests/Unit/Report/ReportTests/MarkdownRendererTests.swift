@@ -26,7 +26,7 @@ struct MarkdownRendererTests {
   @Test(arguments: TerminalRendererTests.reports.indices)
   func textMatchesTheGoldenFile(index: Int) throws {
     let (name, report) = TerminalRendererTests.reports[index]
-    let text = MarkdownRenderer().render(report)
+    let text = MarkdownRenderer().renderAnswer(report)
     try expectGolden(text, at: "Tests/Unit/Report/ReportTests/Goldens/\(name).md")
   }
 
@@ -35,7 +35,7 @@ struct MarkdownRendererTests {
     Sweep.of([2_000, 2_500, 4_000, 10_000, 32_767, 58_000, 65_536], few: 2))
   func budgetIsKeptAndVerdictAndCauseStay(index: Int, budget: Int) throws {
     let report = Self.reports[index]
-    let text = MarkdownRenderer(budget: budget).render(report)
+    let text = MarkdownRenderer(budget: budget).renderAnswer(report)
     #expect(text.utf8.count <= budget)
     #expect(text.hasPrefix("## \(report.assessment.verdict.rawValue.uppercased())"))
     if let cause = report.assessment.causes.first, cause.confidence > .possible {
@@ -47,7 +47,7 @@ struct MarkdownRendererTests {
   }
 
   @Test func aTicketOpensWithTheShortAnswerAndTheServices() throws {
-    let text = MarkdownRenderer().render(.twoIncidents)
+    let text = MarkdownRenderer().renderAnswer(.twoIncidents)
     try expectGolden(text, at: "Tests/Unit/Report/ReportTests/Goldens/two-incidents.md")
     let open = try #require(text.split(separator: "<details>").first)
     #expect(open.contains("password authentication") && open.contains("| proxy | blocked |"))

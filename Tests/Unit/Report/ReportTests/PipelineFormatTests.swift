@@ -16,13 +16,14 @@ struct PipelineFormatTests {
   func textMatchesTheGoldenFile(index: Int) throws {
     let (name, report) = TerminalRendererTests.reports[index]
     let goldens = "Tests/Unit/Report/ReportTests/Goldens/"
-    try expectGolden(SARIFRenderer().render(report), at: "\(goldens)\(name).sarif")
-    try expectGolden(JUnitRenderer().render(report), at: "\(goldens)\(name).junit.xml")
-    try expectGolden(AnnotationRenderer().render(report), at: "\(goldens)\(name).annotations.txt")
+    try expectGolden(SARIFRenderer().renderAnswer(report), at: "\(goldens)\(name).sarif")
+    try expectGolden(JUnitRenderer().renderAnswer(report), at: "\(goldens)\(name).junit.xml")
+    try expectGolden(
+      AnnotationRenderer().renderAnswer(report), at: "\(goldens)\(name).annotations.txt")
   }
 
   @Test func sarifPointsAtTheComposeLineFirst() throws {
-    let text = SARIFRenderer().render(.splitCluster)
+    let text = SARIFRenderer().renderAnswer(.splitCluster)
     let log = try #require(JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any])
     let run = try #require((log["runs"] as? [[String: Any]])?.first)
     let result = try #require((run["results"] as? [[String: Any]])?.first)
@@ -55,7 +56,7 @@ struct PipelineFormatTests {
             id: "c", confidence: .likely, title: "c", explanation: "",
             supporting: findings.map(\.id))
         ]), findings: findings)
-    let text = SARIFRenderer().render(report)
+    let text = SARIFRenderer().renderAnswer(report)
     let log = try #require(JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any])
     let run = try #require((log["runs"] as? [[String: Any]])?.first)
     let result = try #require((run["results"] as? [[String: Any]])?.first)
@@ -71,7 +72,9 @@ struct PipelineFormatTests {
       }
     }
     let prints = [TriageReport.splitCluster, moved].map { report in
-      SARIFRenderer().render(report).split(separator: "\n").filter { $0.contains("logtriage/v1") }
+      SARIFRenderer().renderAnswer(report).split(separator: "\n").filter {
+        $0.contains("logtriage/v1")
+      }
     }
     #expect(prints[0] == prints[1])
     #expect(prints[0].count == 2)
@@ -79,14 +82,14 @@ struct PipelineFormatTests {
 
   @Test(arguments: TerminalRendererTests.reports.indices)
   func junitIsWellFormed(index: Int) {
-    let text = JUnitRenderer().render(TerminalRendererTests.reports[index].report)
+    let text = JUnitRenderer().renderAnswer(TerminalRendererTests.reports[index].report)
     let parser = XMLParser(data: Data(text.utf8))
     #expect(parser.parse(), "\(String(describing: parser.parserError))")
   }
 
   @Test(arguments: TerminalRendererTests.reports.indices)
   func everyAnnotationIsOneCommand(index: Int) {
-    let text = AnnotationRenderer().render(TerminalRendererTests.reports[index].report)
+    let text = AnnotationRenderer().renderAnswer(TerminalRendererTests.reports[index].report)
     for line in text.split(separator: "\n") {
       #expect(["::error ", "::warning ", "::notice "].contains { line.hasPrefix($0) }, "\(line)")
     }

@@ -60,7 +60,7 @@ struct ReportSchemaTests {
   func reportsFollowTheSchemaAndTheSchemaNamesEveryKey(index: Int) throws {
     let schema = try #require(
       JSONSerialization.jsonObject(with: Data(JSONRenderer.jsonSchema.utf8)) as? [String: Any])
-    let text = JSONRenderer().render(TerminalRendererTests.reports[index].report)
+    let text = JSONRenderer().renderAnswer(TerminalRendererTests.reports[index].report)
     let value = try JSONSerialization.jsonObject(with: Data(text.utf8))
     #expect(Self.problems(value, schema, schema, at: "report") == [])
     #expect(Self.problems([String: Any](), schema, schema, at: "report").count == 16)
@@ -77,7 +77,8 @@ struct ReportSchemaTests {
       gone: [.init(template: "x", before: 5, now: 0, rateBefore: 500, rateNow: 0)], changed: [])
     let schema = try #require(
       JSONSerialization.jsonObject(with: Data(JSONRenderer.jsonSchema.utf8)) as? [String: Any])
-    let value = try JSONSerialization.jsonObject(with: Data(JSONRenderer().render(report).utf8))
+    let value = try JSONSerialization.jsonObject(
+      with: Data(JSONRenderer().renderAnswer(report).utf8))
     #expect(Self.problems(value, schema, schema, at: "report") == [])
   }
 }

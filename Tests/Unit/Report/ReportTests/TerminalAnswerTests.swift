@@ -1,3 +1,4 @@
+import Analysis
 import Basics
 @testable import Diagnosis
 import Findings
@@ -71,13 +72,13 @@ struct TerminalAnswerTests {
   private static func text(_ change: (inout TriageReport) -> Void = { _ in }) -> String {
     var report = TriageReport.twoIncidents
     change(&report)
-    return TerminalRenderer().render(report)
+    return TerminalRenderer().renderAnswer(report)
   }
 
   @Test(arguments: TerminalRenderer.Detail.allCases)
   func twoIncidentsAreAsRecorded(detail: TerminalRenderer.Detail) throws {
     try expectGolden(
-      TerminalRenderer(detail: detail).render(.twoIncidents),
+      TerminalRenderer(detail: detail).renderAnswer(.twoIncidents),
       at: "Tests/Unit/Report/ReportTests/Goldens/two-incidents.\(detail.rawValue).txt")
   }
 
@@ -117,7 +118,8 @@ struct TerminalAnswerTests {
     var report = TriageReport.twoIncidents
     report.assessment.incidents.reverse()
     report.assessment.remedies = []
-    #expect(Answer(report).faults.map { fault in fault.check?.command } == [nil, "docker ps"])
+    #expect(
+      report.answered().answer.faults.map { fault in fault.check?.command } == [nil, "docker ps"])
   }
 
   @Test(arguments: [("cp -a data backup", true), ("for f in *; do cp $f b; done", false)])
@@ -157,7 +159,7 @@ struct TerminalAnswerTests {
     report.assessment.remedies[0].isApplicable = isAutomatic
     var renderer = TerminalRenderer()
     (renderer.fixCommand, renderer.canApply) = ("logtriage fix shop", isRunning)
-    let text = renderer.render(report)
+    let text = renderer.renderAnswer(report)
     #expect(text.contains("logtriage fix shop --apply") == (isAutomatic && isRunning))
     #expect(text.contains("danger: Keep the volume."))
   }
@@ -178,7 +180,7 @@ struct TerminalAnswerTests {
     report.assessment.services = (1...5).map {
       ServiceStatus(name: "s\($0)", state: .healthy, reason: "runs", notes: ["cannot resolve x"])
     }
-    let lines = TerminalRenderer().render(report).split(separator: "\n")
+    let lines = TerminalRenderer().renderAnswer(report).split(separator: "\n")
     #expect(
       lines.dropFirst() == [
         "note: s1 cannot resolve x", "note: s2 cannot resolve x (and 3 more with --verbose)",
@@ -188,8 +190,9 @@ struct TerminalAnswerTests {
   @Test(arguments: [true, false])
   func aLocationIsALinkOnlyWithColour(usesColor: Bool) {
     var renderer = TerminalRenderer(usesColor: usesColor)
+    renderer.writesLinks = true
     renderer.links = ["logs/api.log": "file:///srv/logs/api.log"]
-    #expect(renderer.render(.twoIncidents).contains("\u{1b}]8;;file:///srv/") == usesColor)
+    #expect(renderer.renderAnswer(.twoIncidents).contains("\u{1b}]8;;file:///srv/") == usesColor)
   }
 
   @Test(arguments: [40, 60, 100])

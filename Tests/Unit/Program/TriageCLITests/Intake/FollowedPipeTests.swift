@@ -72,7 +72,8 @@ struct FollowedPipeTests {
   }
 
   @Test func aPipeWithoutPrefixesIsCalledTheContainer() throws {
-    let answer = Answer(try reading("hello\nFATAL: the drawer is jammed\n").outcome.report)
+    let answer = try reading("hello\nFATAL: the drawer is jammed\n").outcome.report.answered()
+      .answer
     #expect(answer.headline.hasPrefix("the container"))
     #expect(answer.faults.first?.quotes.first?.citation == "line 2")
   }

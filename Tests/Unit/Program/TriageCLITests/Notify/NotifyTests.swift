@@ -18,7 +18,8 @@ struct NotifyTests {
     let path = Repository.root.appending(path: "samples/\(sample)").path()
     let reading = try TriageKnowledge([:], adding: []).analyze([.path(path)], terminal: terminal)
     let condition = StackCondition(
-      reading.outcome.report, containers: [], deployed: [], NotificationText(host: "box"))
+      reading.outcome.report.answered(), containers: [], deployed: [], NotificationText(host: "box")
+    )
     return condition.services.values.compactMap(\.trouble?.message)
   }
 

@@ -70,7 +70,7 @@ struct IncidentTests {
   @Test(arguments: [true, false])
   func eventsAreAskedForOnlyWhereAServiceIsDown(isDown: Bool) throws {
     var stack = MadeStack()
-    if isDown { stack.add("api", exit: 1) } else { stack.add("api") }
+    if isDown { stack.add("api", exit: 137) } else { stack.add("api") }
     stack.files["compose.yaml"] = "services:\n  api: {image: shop}\n"
     for second in 30...60 { stack.log("api", at: second, "ERROR E4012 the ledger is behind") }
     #expect(try stack.report().contains("docker events") == isDown)

@@ -29,7 +29,7 @@ struct KnownFactsTests {
     for _ in 1...3 { stack.log("api", at: now, #"10.0.0.1 - - "GET /items HTTP/1.1" 200 -"#) }
     let report = try stack.report()
     #expect(report.hasPrefix("HEALTHY"))
-    #expect(report.contains("1  10:00:50  500 for GET /items"))
+    #expect(report.contains("also: 500 for GET /items (at 10:00:50)"))
   }
 
   @Test(arguments: [nil, "done", "Server listening on 0.0.0.0:80"], [1, 2, 255])
@@ -56,10 +56,10 @@ struct KnownFactsTests {
     stack.add("api", created: 60, started: 60, restart: "always", restartingSince: 61)
     if wasRefused { for second in 30...35 { stack.log("db", at: second, Self.denied) } }
     stack.log("api", at: 61, "SyntaxError: expected ':'")
-    #expect(try stack.report().contains(" 6  10:00:35") == wasRefused)
+    #expect(try stack.report("--format=markdown").contains("| 6 | 10:00:35") == wasRefused)
   }
 
-  @Test(arguments: [(700, " 6  10:11:40"), (1300, " 11  10:21:40")])
+  @Test(arguments: [(700, "6 times, last at 10:11:40"), (1300, "11 times, last at 10:21:40")])
   func aSeriesIsListedWithItsCountAndLastTime(end: Int, words: String) throws {
     var stack = MadeStack()
     stack.add("api")

@@ -38,16 +38,4 @@ struct OneLevelTests {
     }
     #expect(viewed == level)
   }
-
-  @Test(arguments: [[], ["--until", "2026-01-01T11:00:00Z"]])
-  func theCommandForMoreErrorsKeepsTheFilter(filter: [String]) throws {
-    let log = try path(
-      ofLog: "abcdefghi".map { "2026-01-01 10:00:00 ERROR drawer \($0) is jammed" } + [
-        "2026-01-01 12:00:00 ERROR too late"
-      ])
-    let report = AnalyzeCommand.run(arguments: [log] + filter).output
-    let command = try #require(
-      report.split(separator: "\n").first { $0.contains("logtriage errors") })
-    #expect(command.hasSuffix((["app.log"] + filter).joined(separator: " ")))
-  }
 }

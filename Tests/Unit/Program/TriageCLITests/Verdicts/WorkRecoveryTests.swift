@@ -55,7 +55,7 @@ struct WorkRecoveryTests {
       "[2026-01-01 10:00:\(second),100: ERROR/ForkPoolWorker-\(worker)] the drawer is jammed",
       "[2026-01-01 10:00:09,200: INFO/ForkPoolWorker-1] Task till.count[7a] succeeded in 0.5s: None",
     ])
-    #expect(report.contains("1 failed") == hasFailed, "\(report)")
+    #expect(report.contains("till.count fails") == hasFailed, "\(report)")
   }
 
   @Test(arguments: [true, false])

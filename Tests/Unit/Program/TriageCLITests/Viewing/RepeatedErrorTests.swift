@@ -21,8 +21,10 @@ struct RepeatedErrorTests {
     }
     if let worker {
       stack.add("worker")
-      stack.log("worker", at: worker.second, worker.text)
       for second in 600..<660 {
+        if [worker.second, worker.second + 4].contains(second) {
+          stack.log("worker", at: second, worker.text)
+        }
         stack.log("worker", at: second, #"INFO:     10.0.0.1:4000 - "GET /jobs HTTP/1.1" 200"#)
       }
     }
@@ -30,16 +32,16 @@ struct RepeatedErrorTests {
   }
 
   private func otherErrors(in report: String) -> Substring {
-    report.firstRange(of: "Other errors").map { title in report[title.upperBound...] } ?? ""
+    report.firstRange(of: "also: ").map { title in report[title.upperBound...] } ?? ""
   }
 
-  @Test func aWrapperWithOtherLeadingWordsIsOnlyCounted() throws {
+  @Test func aWrapperWithOtherLeadingWordsIsLeftOut() throws {
     let report = try report([(615, "ERROR attempt 2 failed: \(Self.reason)")])
-    #expect(!report.contains("attempt 2") && report.contains("logtriage errors"), "\(report)")
+    #expect(!report.contains("attempt 2"), "\(report)")
   }
 
   @Test func theSameReasonAtAnotherTimeIsShown() throws {
-    let report = try report([(10, "ERROR the import failed: \(Self.reason)")])
+    let report = try report([(800, "ERROR the import failed: \(Self.reason)")])
     #expect(report.contains("the import failed") && report.contains("cannot post"), "\(report)")
   }
 
@@ -56,21 +58,19 @@ struct RepeatedErrorTests {
     #expect(report.contains("ledger bank") && report.contains("ledger cash"), "\(report)")
   }
 
-  @Test func anotherServiceWithTheSameErrorIsOnlyNamed() throws {
-    let report = try report(worker: (599, "ERROR a job was skipped: \(Self.reason)"))
-    #expect(report.contains("worker also logged the same error"), "\(report)")
+  @Test func theSameErrorOfAnotherServiceIsLeftOut() throws {
+    let report = try report(worker: (601, "ERROR a job was skipped: \(Self.reason)"))
     #expect(!report.contains("a job was skipped"), "\(report)")
   }
 
   @Test func anotherServiceWithAnotherErrorIsListed() throws {
-    let report = try report(worker: (599, "ERROR a job was skipped: the price list is empty"))
+    let report = try report(worker: (601, "ERROR a job was skipped: the price list is empty"))
     #expect(otherErrors(in: report).contains("a job was skipped"), "\(report)")
   }
 
-  @Test func aLineNextToAnUnexplainedErrorIsQuotedWithIt() throws {
+  @Test func aLineNextToEachAttemptIsNoOtherError() throws {
     let lines = Self.attempts.map { second in (second + 1, "ERROR the till stays closed") }
     let report = try report(error: Self.missingFile, lines)
-    #expect(report.contains("| the till stays closed"), "\(report)")
     #expect(otherErrors(in: report).isEmpty, "\(report)")
   }
 

@@ -18,13 +18,13 @@ struct RepeatedFactTests {
     #expect(report.contains("api logs") == isStated, "\(report)")
   }
 
-  @Test(arguments: [("npm error", false), ("ERROR", true)])
-  func aFurtherLineOfOneMessageIsNoOtherError(lead: String, isListed: Bool) throws {
+  @Test(arguments: [(0, false), (30, true)])
+  func aFurtherLineOfOneMessageIsNoOtherError(second: Int, isListed: Bool) throws {
     var log = TimedStackLog()
     log.add("web-1", at: 0, "npm error Exit handler never called!")
-    log.add("web-1", at: 0, "\(lead) see the manual")
     log.add("web-1", at: 0, "sh: parcel: not found")
+    log.add("web-1", at: second, "ERROR the manual is out of print")
     let report = try log.report()
-    #expect(report.contains("see the manual") == isListed, "\(report)")
+    #expect(report.contains("out of print") == isListed, "\(report)")
   }
 }

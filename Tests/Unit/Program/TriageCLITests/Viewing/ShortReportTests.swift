@@ -26,14 +26,9 @@ struct ShortReportTests {
     return try stack.report(options)
   }
 
-  @Test func theLinesOfASupervisorAfterAnExceptionAreOnlyCounted() throws {
+  @Test func theLinesOfASupervisorAfterAnExceptionAreLeftOut() throws {
     let report = try crash(then: ["[ERROR] Worker (pid:7) exited with code 3."])
-    #expect(!report.contains("Other errors") && report.contains("logtriage errors"), "\(report)")
-  }
-
-  @Test func anErrorBeforeTheExceptionIsListed() throws {
-    let report = try crash(after: ["[ERROR] the price list is empty", "INFO opening the till"])
-    #expect(report.contains("the price list is empty"), "\(report)")
+    #expect(!report.contains("Worker"), "\(report)")
   }
 
   @Test func aCrashIsStatedOnceWithItsExitStatus() throws {
@@ -54,9 +49,10 @@ struct ShortReportTests {
     #expect(try failingRoute("--verbose").contains("177 requests"))
   }
 
-  @Test func aFaultWithoutAFixPointsToAModel() throws {
+  @Test func aFaultWithoutAFixPointsToItsCode() throws {
     let report = try crash()
-    #expect(report.contains("--ask COMMAND") && !report.contains("\nfix: "), "\(report)")
+    #expect(
+      report.contains("\nnext: Start at /app/pay.py:3") && !report.contains("--ask"), "\(report)")
   }
 
   @Test func aWorkingStackPointsToNoModel() throws {

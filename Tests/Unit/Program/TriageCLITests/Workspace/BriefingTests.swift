@@ -39,7 +39,7 @@ struct BriefingTests {
   }
 
   private func report(_ log: String) throws -> String {
-    TerminalRenderer(columns: 200).render(try reading(log).outcome.report)
+    TerminalRenderer(columns: 200).render(try reading(log).outcome.report.answered())
   }
 
   private func prompt(_ log: String = trace, adding files: [String] = [], budget: Int = 24_000)

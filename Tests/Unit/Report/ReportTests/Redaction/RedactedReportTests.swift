@@ -1,3 +1,4 @@
+import Analysis
 @testable import Diagnosis
 import Findings
 @testable import Redaction

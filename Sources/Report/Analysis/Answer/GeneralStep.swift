@@ -1,0 +1,108 @@
+import BuiltInPatterns
+import Diagnosis
+import Findings
+import ReportModel
+
+/// Chooses what to do about a fault for which no rule has a fix.
+struct GeneralStep {
+  private let report: TriageReport
+
+  init(_ report: TriageReport) { self.report = report }
+
+  /// Gives a fault the first step that applies; without any, it stays as it is.
+  func add(to fault: inout Fault) {
+    guard fault.remedy == nil else { return }
+    let instruction = report.instruction(for: fault)
+    let exact =
+      retry(of: fault) ?? instruction.map(Self.step) ?? issueSearch(for: fault) ?? place(of: fault)
+    guard fault.check == nil || exact != nil else { return }
+    fault.step = exact ?? projectSearch(for: fault) ?? workSearch(for: fault)
+    // A check of a merely possible cause says less than a step that this very error leads to.
+    if fault.cause == nil { fault.check = nil }
+    if let code = fault.code, fault.step == place(of: fault) {
+      fault.facts.removeAll { $0.hasSuffix(code.location) }
+    }
+    guard let text = instruction?.text, fault.step == instruction.map(Self.step) else { return }
+    fault.facts.removeAll { fact in fact.contains(text) }
+    if fault.quotes.first?.details?.contains(text) == true { fault.quotes[0].isInHeadline = true }
+  }
+
+  private static func next(_ text: String, _ command: String? = nil) -> Answer.Remark {
+    Answer.Remark(label: .next, text: text, command: command)
+  }
+
+  private static func step(_ instruction: LoggedInstruction) -> Answer.Remark {
+    instruction.isLink
+      ? next("Read the page to which the log links:", instruction.text)
+      : next("The log says: \(instruction.text)")
+  }
+
+  /// Only the work that failed can show whether a restart has helped.
+  private func retry(of fault: Fault) -> Answer.Remark? {
+    guard fault.mayBeOver, report.isLive else { return nil }
+    return Self.next("Repeat the request or job that failed, then run logtriage again.")
+  }
+
+  private func issueSearch(for fault: Fault) -> Answer.Remark? {
+    guard let error = fault.errors.first, let repository = report.repositories[error.service],
+      fault.excerpts.allSatisfy({ excerpt in excerpt.lines.allSatisfy { $0.marked == nil } }),
+      fault.code?.file == nil
+    else { return nil }
+    let values = fault.quotes.flatMap(\.objects) + report.assessment.services.map(\.name)
+    return MessageWords(error.error).constantPhrase(without: values).map { words in
+      Self.next("See whether others had this error:", repository.issueSearch(for: words))
+    }
+  }
+
+  private func place(of fault: Fault) -> Answer.Remark? {
+    if let marked = fault.excerpts.first(where: { $0.lines.contains { $0.marked != nil } }) {
+      return Self.next("Start at the marked line, \(marked.location).")
+    }
+    if let code = fault.code {
+      let line = code.text == nil ? code.location : "that line"
+      return Self.next("Start at \(line), where the application ran into the error.")
+    }
+    let position = Self.words(of: fault)?.position
+    return position.map { place in Self.next("Start at \(place), which the error names.") }
+  }
+
+  private func projectSearch(for fault: Fault) -> Answer.Remark? {
+    // The line of a failed request has only addresses.
+    guard failedResponses(of: fault) == nil, let objects = fault.quotes.first?.objects else {
+      return nil
+    }
+    let name = Self.words(of: fault)?.name(
+      preferring: objects, without: report.assessment.services.map(\.name))
+    return name.flatMap { name in Self.search("Find where your project uses that name:", name) }
+  }
+
+  /// Looks for the last fixed part of the route or job that fails.
+  private func workSearch(for fault: Fault) -> Answer.Remark? {
+    guard let work = (fault.errors.first ?? failedResponses(of: fault))?.work.first else {
+      return nil
+    }
+    let isRoute = work.contains("/")
+    let parts = work.split(separator: isRoute ? "/" : ".").dropFirst(isRoute ? 1 : 0)
+    return parts.map(String.init).last(where: MessageWords.isSearchable).flatMap { part in
+      Self.search("Find the code of that \(isRoute ? "route" : "job"):", part)
+    }
+  }
+
+  /// The failed requests of a fault whose log has no error for them.
+  private func failedResponses(of fault: Fault) -> ErrorList.Entry? {
+    guard fault.errors.isEmpty else { return nil }
+    return report.errors.entries.first { entry in
+      entry.service == fault.root && entry.responseStatus != nil && entry.status == .current
+    }
+  }
+
+  private static func search(_ text: String, _ name: String) -> Answer.Remark? {
+    ShellWord.line(["git", "grep", "-n", name]).map { command in next(text, command) }
+  }
+
+  private static func words(of fault: Fault) -> MessageWords? {
+    fault.quotes.first.map { quote in
+      MessageWords(quote.group?.error ?? LoggedError(message: quote.evidence.text))
+    }
+  }
+}

@@ -1,0 +1,79 @@
+import Diagnosis
+import Findings
+import ReportModel
+
+/// Chooses the few errors that a short report lists beside its answer.
+struct OtherErrors {
+  private let report: TriageReport
+  private let faults: [Fault]
+
+  private static let maxCount = 2
+  /// The list is ranked, and a bundle may have thousands of errors.
+  private static let maxCompared = 100
+  /// A warning that came less often is mostly a notice of a start.
+  private static let minWarnings = 5
+
+  init(_ report: TriageReport, _ faults: [Fault]) { (self.report, self.faults) = (report, faults) }
+
+  /// Those that still occur and are no part of a shown one; the ranking's runner-up comes first.
+  var entries: [ErrorList.Entry] {
+    let listed = Array(report.errors.entries.prefix(Self.maxCompared))
+    let runnersUp = (report.decisive.first?.also ?? []).prefix(1).compactMap(listed.group)
+    let past = report.assessment.recovered.compactMap { incident in incident.outage?.line }
+    var known = faults.flatMap(\.errors) + past.compactMap(listed.group)
+    var chosen: [ErrorList.Entry] = []
+    for entry in runnersUp + listed.filter(stillOccurs) where chosen.count < Self.maxCount {
+      guard !known.contains(entry), !entry.isFragment else { continue }
+      // A proxy and its server both log each failed request.
+      let isRepeated = known.contains { other in
+        entry.isPart(of: other)
+          || entry.error == other.error && entry.extent.count == other.extent.count
+      }
+      if !isRepeated, !isTold(entry) { chosen.append(entry) }
+      known.append(entry)
+    }
+    return chosen
+  }
+
+  private func stillOccurs(_ entry: ErrorList.Entry) -> Bool {
+    guard entry.status != .startup, !entry.isBackground else { return false }
+    guard !faults.isEmpty else {
+      return !endedWithIncident(entry)
+        && (!entry.isWarning || entry.extent.count >= Self.minWarnings)
+    }
+    guard !entry.isWarning else { return false }
+    let shown = faults[0].errors.first
+    if let shown, entry.id != nil, entry.service == shown.service {
+      return entry.extent.last.record > shown.extent.first.record
+    }
+    guard entry.status != .current else { return true }
+    guard let start = shown?.extent.first.time ?? report.assessment.incidents.first?.since,
+      let last = entry.extent.last.time
+    else { return false }
+    return entry.id != nil && entry.extent.count > 1 && last > start
+  }
+
+  /// Whether it came last in an incident or an interruption that is over.
+  private func endedWithIncident(_ entry: ErrorList.Entry) -> Bool {
+    let time = entry.extent.last.time
+    return (report.assessment.recovered + report.assessment.interruptions).contains { incident in
+      guard let time, let first = incident.since, let last = incident.until else { return false }
+      return min(time.seconds(since: first), last.seconds(since: time)) >= -1
+    }
+  }
+
+  /// Whether a quote has its text, or the size of an incident counts these failed responses.
+  private func isTold(_ entry: ErrorList.Entry) -> Bool {
+    let notes = faults.isEmpty ? report.assessment.services.flatMap(\.notes) : []
+    let quotes = faults.flatMap(\.quotes)
+    let texts = notes + quotes.map(\.evidence.text) + quotes.compactMap(\.details)
+    if texts.contains(where: { text in text.hasSuffix(entry.error.text) }) { return true }
+    guard entry.responseStatus != nil else { return false }
+    let time = entry.extent.last.time
+    let isCounted = faults.contains { fault in
+      fault.services.contains(entry.service) && (fault.countedWork != nil || fault.errors.isEmpty)
+    }
+    return isCounted
+      || report.assessment.recovered.contains { $0.outage?.overlaps(time, time, within: 1) == true }
+  }
+}
