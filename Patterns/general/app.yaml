@@ -165,6 +165,9 @@ rules:
       - 'shared memory'
       - 'Can''t save in background'
     also: [weaviate/runtime/cannot-allocate]
+    check: >-
+      Compare the container's memory use with its limit in `docker stats --no-stream`, and look at the host's free
+      memory.
     source: 'the runtimes and client libraries named in the examples'
     examples:
       match:

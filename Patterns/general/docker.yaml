@@ -22,6 +22,7 @@ rules:
       - 'Out of memory: Killed process {pid:int} ({name})'
     unless:
       - 'Memory cgroup'
+    fix: Give the host more memory, or limit the containers that use the most; `docker stats --no-stream` lists them.
     source: 'the Linux kernel and runc'
     examples:
       match:

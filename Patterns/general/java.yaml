@@ -6,6 +6,7 @@ rules:
       - 'APPLICATION FAILED TO START'
       - match: 'Application run failed'
         role: pointer
+    check: Read the Description and Action below this line, or the last `Caused by`.
     source: 'the JDK and the named libraries'
     examples:
       match:
@@ -175,6 +176,7 @@ rules:
     severity: error
     match:
       - 'has been compiled by a more recent version of the Java Runtime'
+    fix: Run it on the Java version that it was compiled for, or compile it for the version of the image.
     source: 'the JDK and the named libraries'
     examples:
       match:

@@ -4,6 +4,9 @@ rules:
     severity: error
     match:
       - 'exited on signal {signal:int} (SIG'
+    check: >-
+      Read the signal in the line. SIGKILL usually means the memory limit, and SIGSEGV a fault in PHP or one of its
+      extensions.
     source: 'php/php-src'
     examples:
       match:
@@ -16,6 +19,7 @@ rules:
     severity: warning
     match:
       - 'server reached pm.max_children setting'
+    fix: Find the slow requests that keep the workers busy, or raise pm.max_children if the memory allows it.
     source: 'php/php-src'
     examples:
       match:

@@ -46,6 +46,7 @@ rules:
     severity: error
     match:
       - 'Fatal Python error: {why:rest}'
+    check: Read the reason in the line. If a module such as encodings is missing, check PYTHONHOME and PYTHONPATH.
     source: 'CPython and the named libraries'
     examples:
       match:
@@ -201,6 +202,7 @@ rules:
     match:
       - match: 'Worker failed to boot'
         role: pointer
+    check: Read the traceback above this line. If there is none, start gunicorn with --preload, which prints it.
     source: 'CPython and the named libraries'
     examples:
       match:

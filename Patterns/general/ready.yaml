@@ -28,6 +28,7 @@ rules:
       - server started
       - started on port
       - running on port
+      - Running on all addresses
       - running on http
       - running at http
       - startup complete

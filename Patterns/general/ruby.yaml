@@ -20,6 +20,7 @@ rules:
     severity: warning
     match:
       - 'ActiveRecord::PendingMigrationError'
+    fix: Back up the database, then run `bin/rails db:migrate` in the application's container.
     source: 'Ruby and its gems'
     examples:
       match:
@@ -32,6 +33,9 @@ rules:
     severity: error
     match:
       - 'A server is already running'
+    fix: >-
+      If no other container runs a server from this folder, put rm -f tmp/pids/server.pid before the server in the
+      start command.
     source: 'Ruby and its gems'
     examples:
       match:

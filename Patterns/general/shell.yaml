@@ -190,6 +190,7 @@ rules:
     severity: warning
     match:
       - 'line {:int}:{}Killed  '
+    check: 'Check whether the program ran out of memory: the host''s `dmesg` lists such kills.'
     source: 'dash, bash, busybox, coreutils'
     examples:
       match:

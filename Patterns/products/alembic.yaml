@@ -1,4 +1,5 @@
 product: alembic
+title: Alembic
 images: [python]
 rules:
   - match: "Can't locate revision identified by '{revision}'"

@@ -1,4 +1,5 @@
 product: aspnetcore
+title: ASP.NET Core
 images: [mcr.microsoft.com/dotnet/aspnet]
 rules:
   - match: 'Unable to configure HTTPS endpoint. No server certificate was specified, and the default developer certificate could not be found or is out of date.'

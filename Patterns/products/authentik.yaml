@@ -50,3 +50,7 @@ rules:
     examples:
       match:
         - 'RuntimeError: Major version skips are not allowed. Please upgrade one major version at a time.'
+  - match: 'Failed to process message authentik.outposts.tasks.outpost_service_connection_monitor({}FileNotFoundError'
+    role: noise
+    meaning: The default Docker integration finds no socket. Only outposts that authentik deploys itself need one.
+    source: takwerx/infra-TAK#23

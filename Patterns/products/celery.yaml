@@ -1,4 +1,5 @@
 product: celery
+title: Celery
 images: [python]
 rules:
   - match: 'celery@{} ready.'

@@ -1,4 +1,5 @@
 product: django
+title: Django
 images: [python, django]
 rules:
   - role: ready

@@ -255,6 +255,9 @@ rules:
         class: data-version
         any-program: true
       - 'cannot downgrade a node from version [{old}] to version [{new}]'
+    fix: >-
+      Start the version that wrote the data, {old}. To upgrade, take a snapshot and go through the last minor release
+      of each major version.
     source: 'elastic/elasticsearch server'
     examples:
       match:
@@ -383,6 +386,7 @@ rules:
     severity: error
     match:
       - 'can not run elasticsearch as root'
+    fix: Run the container as the image's own user, and make that user the owner of the data folder.
     source: 'elastic/elasticsearch server'
     examples:
       match:

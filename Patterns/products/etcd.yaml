@@ -100,6 +100,9 @@ rules:
         fix: Copy the data folder first. If the other members are healthy, replace this one; otherwise restore a snapshot, which loses later writes.
         source: etcd-io/etcd server/etcdserver/bootstrap.go @c34dc7ee
       - 'freepages: failed to get all reachable pages'
+    check: >-
+      Stop the member and copy its data folder. Check the disk for errors and free space, and whether the other
+      members are healthy, before you replace anything.
     source: 'etcd-io/etcd server, and recordings of 3.4'
     examples:
       match:
@@ -137,6 +140,7 @@ rules:
       - match: 'invalid downgrade; server version is lower than determined cluster version'
         class: data-version
         any-program: true
+    fix: Start the version that wrote the data again.
     source: 'etcd-io/etcd server, and recordings of 3.4'
     examples:
       match:

@@ -1,4 +1,5 @@
 product: flyway
+title: Flyway
 images: [flyway/flyway, redgate/flyway]
 repository: https://github.com/flyway/flyway
 data:

@@ -293,6 +293,7 @@ rules:
     severity: warning
     match:
       - 'Shrinking ISR from '
+    check: Check that the brokers that left the list run, and look at their CPU, disk and network load.
     source: 'apache/kafka core and clients'
     examples:
       match:
@@ -305,6 +306,9 @@ rules:
     severity: neutral
     match:
       - 'KeeperErrorCode = NodeExists'
+    fix: >-
+      Wait until ZooKeeper ends the previous session, after zookeeper.session.timeout.ms, and start the broker again.
+      If the error stays, another broker has the same id.
     source: 'apache/kafka core and clients'
     examples:
       match:
@@ -335,6 +339,9 @@ rules:
     match:
       - 'Replication factor: {factor:int} larger than available brokers: {brokers:int}'
       - 'Unable to replicate the partition {factor:int} time(s)'
+    fix: >-
+      Start the missing brokers. With a single broker, set the topic's replication factor to 1; for the internal topic
+      that is KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR.
     source: 'apache/kafka core and clients'
     examples:
       match:
@@ -348,6 +355,7 @@ rules:
     severity: error
     match:
       - 'Timed out waiting for connection while in state: CONNECTING'
+    check: Check that ZooKeeper runs, and that KAFKA_ZOOKEEPER_CONNECT has its service name and inner port.
     source: 'apache/kafka core and clients'
     examples:
       match:

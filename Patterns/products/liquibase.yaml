@@ -1,4 +1,5 @@
 product: liquibase
+title: Liquibase
 images: [liquibase/liquibase]
 repository: https://github.com/liquibase/liquibase
 rules:

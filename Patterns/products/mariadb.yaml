@@ -271,6 +271,9 @@ rules:
       - 'Database page corruption on disk or a failed'
       - 'Missing FILE_CHECKPOINT'
       - 'InnoDB: Plugin initialization aborted'
+    check: >-
+      Read the first InnoDB error of this start: a lock, a denied permission or a lack of memory also ends here. Stop
+      the server and copy its data folder before any repair.
     source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
     examples:
       match:
@@ -312,6 +315,9 @@ rules:
       - 'Invalid MySQL server downgrade: Cannot downgrade from'
       - 'Cannot upgrade from {old:word} to {new:word}'
       - 'created by a newer version of MariaDB'
+    fix: >-
+      Start the version that wrote the data again and stop it cleanly. Make a dump with it before you change the
+      version.
     source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
     examples:
       match:
@@ -344,6 +350,8 @@ rules:
       - match: 'Unknown database ''{database}'''
         class: database-not-prepared
         any-program: true
+    fix: >-
+      Correct the database's name in the client, or create {database}. MYSQL_DATABASE is read only at the first start.
     source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
     examples:
       match:
@@ -506,6 +514,7 @@ rules:
     match:
       - 'unknown variable ''{variable}'''
       - 'unknown option ''{variable}'''
+    fix: Correct or remove that option in the service's command or its .cnf file.
     source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
     examples:
       match:

@@ -225,6 +225,9 @@ rules:
         class: wrong-credentials
         any-program: true
     in: text
+    fix: >-
+      Give the client the user and password that the database has stored. For the root user, add authSource=admin to
+      its address.
     source: 'mongodb/mongo src/mongo'
     examples:
       match:
@@ -256,6 +259,9 @@ rules:
       - 'WiredTiger library panic'
       - 'WiredTiger metadata corruption detected'
     in: text
+    check: >-
+      Read the first WiredTiger error of this start: a denied permission or a full disk also ends here. Stop the
+      server and copy its data folder before any repair.
     source: 'mongodb/mongo src/mongo'
     examples:
       match:
@@ -289,6 +295,9 @@ rules:
       - 'Wrong mongod version'
       - 'invalid featureCompatibilityVersion document'
       - 'too recent to start up on the existing data files'
+    fix: >-
+      Start the version that wrote the data again. Back up, then upgrade one major version at a time, and raise
+      featureCompatibilityVersion after each.
     source: 'mongodb/mongo src/mongo'
     examples:
       match:
@@ -306,6 +315,9 @@ rules:
       - match: 'NotWritablePrimary'
         class: cluster-membership
         any-program: true
+    check: >-
+      Run rs.status() on a member to see whether there is a primary. The client's address needs replicaSet=NAME to
+      find it.
     source: 'mongodb/mongo src/mongo'
     examples:
       match:
@@ -324,6 +336,9 @@ rules:
       - 'NotYetInitialized'
     unless: '"s":"D{:int}"'
     in: text
+    fix: >-
+      If this is a new replica set, run rs.initiate() once, on one member. If it had members before, check its volume
+      first.
     source: 'mongodb/mongo src/mongo'
     examples:
       match:

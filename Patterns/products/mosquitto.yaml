@@ -174,6 +174,7 @@ rules:
         class: wrong-credentials
         any-program: true
       - 'Connection Refused: bad user name or password'
+    fix: Give the client a user and password from the broker's password_file.
     source: 'eclipse/mosquitto src'
     examples:
       match:

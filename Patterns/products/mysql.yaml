@@ -270,6 +270,9 @@ rules:
         source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
       - 'unknown variable ''default-authentication-plugin='
     also: [mariadb/setting-unknown]
+    fix: >-
+      Remove default-authentication-plugin from the options, and move the accounts to caching_sha2_password with ALTER
+      USER. MySQL 8.4 still accepts the old method with --mysql-native-password=ON.
     source: 'mysql/mysql-server share/messages_to_error_log.txt'
     examples:
       match:
@@ -283,6 +286,8 @@ rules:
     severity: error
     match:
       - 'USER="root", {}USER and {}PASSWORD are for configuring a regular user'
+    fix: >-
+      Remove MYSQL_USER or MARIADB_USER, or give it another name. The password of root belongs in MYSQL_ROOT_PASSWORD.
     source: 'docker-library/mysql docker-entrypoint.sh'
     examples:
       match:
@@ -296,6 +301,9 @@ rules:
     match:
       - 'mysqld got signal {signal:int} '
       - 'mariadbd got signal {signal:int} '
+    check: >-
+      Read the lines before this one, and the query that the crash report names. Copy the data folder if the server
+      crashes at each start.
     source: 'mysql/mysql-server share/messages_to_error_log.txt'
     examples:
       match:

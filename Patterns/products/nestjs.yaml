@@ -1,4 +1,5 @@
 product: nestjs
+title: NestJS
 images: [node]
 rules:
   - match: "Nest can't resolve dependencies of the {class}"

@@ -1,4 +1,5 @@
 product: nextjs
+title: Next.js
 images: [node]
 rules:
   - role: ready

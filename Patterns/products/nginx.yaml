@@ -649,6 +649,9 @@ rules:
     match:
       - 'upstream prematurely closed connection'
       - 'recv() failed (104: Connection reset by peer) while reading response header from upstream'
+    check: >-
+      Read the log of the upstream service at the same time: it may have crashed, or ended a worker that took too
+      long.
     source: 'nginx/nginx src, and recordings of 1.22'
     examples:
       match:
@@ -662,6 +665,7 @@ rules:
     severity: error
     match:
       - 'upstream sent too big header'
+    fix: Raise proxy_buffer_size and proxy_buffers, or their fastcgi_ equivalents, in that location.
     source: 'nginx/nginx src, and recordings of 1.22'
     examples:
       match:
@@ -733,6 +737,7 @@ rules:
     severity: error
     match:
       - 'worker process {pid:int} exited on signal {signal:int}'
+    check: Read the signal in the line. 9 usually means the memory limit, and 11 a fault in nginx or one of its modules.
     source: 'nginx/nginx src, and recordings of 1.22'
     examples:
       match:

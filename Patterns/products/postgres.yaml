@@ -276,6 +276,9 @@ rules:
     severity: warning
     match:
       - 'archive command failed with exit code {code:int}'
+    fix: >-
+      Correct archive_command or its target; the DETAIL line has the command. Do not delete files in pg_wal, which
+      grows until archiving works.
     source: 'postgres/postgres src/backend, and recordings of 14 to 16'
     examples:
       match:
@@ -382,6 +385,7 @@ rules:
         meaning: The value of this setting is not accepted.
         fix: 'Correct {parameter} in command: or postgresql.conf.'
         source: orioledb/postgres src/backend/utils/misc/guc.c @6aeb4e48
+    fix: Correct the setting or the path of the configuration file that the line names.
     source: 'postgres/postgres src/backend, and recordings of 14 to 16'
     examples:
       match:
@@ -584,6 +588,19 @@ rules:
         - 'initdb: error: directory "/var/lib/postgresql/data" exists but is not empty'
       no-match:
         - '2026-01-05 10:00:00.000 UTC [1] LOG:  checkpoint starting: time'
+
+  - id: postgres/initialised
+    title: 'The image has finished its first start'
+    severity: info
+    match: 'PostgreSQL init process complete; ready for start up.'
+    ends: [postgres/database-missing, postgres/database-asked-in-vain]
+    proves: The temporary server has stopped, and the image has created the database of POSTGRES_DB.
+    source: 'docker-library/postgres docker-entrypoint.sh'
+    examples:
+      match:
+        - 'PostgreSQL init process complete; ready for start up.'
+      no-match:
+        - 'PostgreSQL Database directory appears to contain a database; Skipping initialization'
 
   - id: postgres/initialisation-skipped
     title: 'The database already existed, so POSTGRES_* had no effect'
@@ -791,6 +808,7 @@ rules:
     severity: error
     match:
       - 'could not map anonymous shared memory'
+    fix: Lower shared_buffers or max_connections, or give the container more memory.
     source: 'postgres/postgres src/backend, and recordings of 14 to 16'
     examples:
       match:
@@ -859,6 +877,9 @@ rules:
       - 'database "{database}", SSL encryption'
       - 'database "{database}", SSL on'
     also: [postgres/hba-rejected]
+    fix: >-
+      Add a line for this client's network, user and database to pg_hba.conf, with the method scram-sha-256, and
+      reload the server.
     source: 'postgres/postgres src/backend/libpq/auth.c'
     examples:
       match:

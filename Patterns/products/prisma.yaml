@@ -1,4 +1,5 @@
 product: prisma
+title: Prisma
 images: [node]
 rules:
   - match: 'All migrations have been successfully applied.'

@@ -182,6 +182,9 @@ rules:
     severity: error
     match:
       - 'repair corrupted WAL'
+    check: >-
+      Read the reason at the end of the line, such as a full disk or a denied permission. Stop Prometheus and copy its
+      data folder before you touch the folder wal.
     source: 'prometheus/prometheus cmd and tsdb, and recordings of 2.42'
     examples:
       match:

@@ -1,4 +1,5 @@
 product: quarkus
+title: Quarkus
 images: [quay.io/quarkus/quarkus-micro-image, registry.access.redhat.com/ubi9/openjdk-21]
 rules:
   - match: '(powered by Quarkus {}) started in'

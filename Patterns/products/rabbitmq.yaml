@@ -212,6 +212,9 @@ rules:
       - match: 'inconsistent_cluster'
         class: cluster-membership
         any-program: true
+    check: >-
+      Run `rabbitmqctl cluster_status` on the other nodes to see whether this one was removed. Copy its data folder
+      before you join it again.
     source: 'rabbitmq/rabbitmq-server deps/rabbit/src, and recordings of 3.10'
     examples:
       match:
@@ -325,6 +328,9 @@ rules:
     match:
       - 'feature flags are not compatible'
       - 'incompatible_feature_flags'
+    fix: >-
+      Run the former version on all nodes, enable all stable feature flags with `rabbitmqctl enable_feature_flag all`,
+      and upgrade one release series at a time.
     source: 'rabbitmq/rabbitmq-server deps/rabbit/src, and recordings of 3.10'
     examples:
       match:
@@ -416,6 +422,9 @@ rules:
     severity: error
     match:
       - 'Mnesia{}inconsistent_database, running_partitioned_network'
+    check: >-
+      Run `rabbitmqctl cluster_status` to see the sides. Decide which one to trust: nodes of the other side lose their
+      changes when they restart.
     source: 'rabbitmq/rabbitmq-server deps/rabbit/src, and recordings of 3.10'
     examples:
       match:

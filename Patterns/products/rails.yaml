@@ -1,4 +1,5 @@
 product: rails
+title: Rails
 images: [ruby]
 rules:
   - match: '* Listening on http://{}:'

@@ -347,6 +347,7 @@ rules:
     severity: error
     match:
       - 'CLUSTERDOWN {why:rest}'
+    check: Run `redis-cli cluster nodes` on a member, and start the members that it lists as failed.
     source: 'redis/redis src, and recordings of 7.0'
     examples:
       match:
@@ -454,6 +455,7 @@ rules:
     match:
       - 'Error condition on socket for SYNC: {why}'
       - 'Unable to connect to MASTER: {why}'
+    check: Check that the primary runs, and that replicaof has its service name and inner port.
     source: 'redis/redis src, and recordings of 7.0'
     examples:
       match:
@@ -550,6 +552,7 @@ rules:
     severity: warning
     match:
       - 'READONLY You can''t write against a read only'
+    fix: Connect the client to the primary; `redis-cli info replication` on the server names it.
     source: 'redis/redis src, and recordings of 7.0'
     examples:
       match:

@@ -1,4 +1,5 @@
 product: sidekiq
+title: Sidekiq
 images: [ruby]
 rules:
   - match: 'Starting processing, hit Ctrl-C to stop'

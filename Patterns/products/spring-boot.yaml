@@ -1,4 +1,5 @@
 product: spring-boot
+title: Spring Boot
 images: [eclipse-temurin, openjdk]
 rules:
   - role: ready

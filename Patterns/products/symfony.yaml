@@ -1,4 +1,5 @@
 product: symfony
+title: Symfony
 images: [php, dunglas/frankenphp]
 rules:
   - role: ready

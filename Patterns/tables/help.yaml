@@ -641,6 +641,9 @@
       PATH is a folder of patterns, or one file or subfolder in it. The default is ./.logtriage,
       else ./Patterns.
     - Also reports findings and {names} that a cause refers to and that do not exist.
+    - >-
+      Warns about a signature that can head a report and has no advice. In a folder with a file
+      named .strict, that is a problem.
   examples:
     - logtriage patterns check Patterns
   statuses: &of-patterns

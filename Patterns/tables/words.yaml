@@ -383,3 +383,32 @@
     nginx/no-live-upstreams, nginx/upstream-closed, nginx/upstream-refused,
     nginx/upstream-unreachable, node/fetch-failed, node/unhandled-rejection,
     postgres/connection-lost, python/celery-broker, python/traceback, redis/connection-lost]
+
+# AdvisingRule
+- name: rules/common-words
+  words: [a, access, address, after, already, an, and, apply, applying, at, attempts, be, been, bind, by,
+    can, cannot, cert, certificate, check, checking, config, configuration, configured, connect,
+    connecting, connection, contact, could, couldn, create, creating, data, database, db, defined, denied,
+    dir, directory, does, doesn, during, empty, environment, error, exist, exiting, failed, failure,
+    file, find, folder, following, for, found, from, get, has, host, in, initialization, initialize,
+    initializing, invalid, is, it, key, listen, load, loading, log, migrate, migration, migrations,
+    missing, must, no, not, of, on, open, opening, or, parse, parsing, password, path, permission, please,
+    port, prepare, read, readable, reading, required, running, seconds, server, set, setting,
+    settings, specified, start, starting, such, t, the, there, to, type, unable, unknown, unsupported, up,
+    use, user, valid, value, variable, variables, version, was, while, with, writable, write, writing,
+    your]
+
+# MarkedMessage
+- name: marked-messages/marks
+  words: ["npm error", "npm ERR!"]
+- name: marked-messages/formalities
+  words: ["code ", "errno ", "syscall ", "path ", "dest ", "signal ", "location ", "workspace ",
+    "in workspace: ", "at location: ", "command ", "Lifecycle script ", "Error: command failed",
+    "Exit status ", "Failed at the ", "This is probably not a problem with npm", "A complete log of",
+    "Log files were not written", "You can rerun the command"]
+
+# VariableReads
+- name: setup/request-variables
+  words: [CONTENT_LENGTH, CONTENT_TYPE, HTTP_ACCEPT, HTTP_AUTHORIZATION, HTTP_COOKIE, HTTP_REFERER,
+    HTTP_USER_AGENT, HTTP_X_FORWARDED_FOR, HTTP_X_FORWARDED_PROTO, PATH_INFO, QUERY_STRING, RAW_URI,
+    REMOTE_ADDR, REMOTE_PORT, REMOTE_USER, REQUEST_METHOD, REQUEST_URI, SCRIPT_NAME, SERVER_PROTOCOL]

@@ -64,6 +64,8 @@ remedy:
       set: {}
       otherwise:
         - do: 'Set {found.variable} for {service}, in its environment: section or env file'
+        - do: 'Set {failure/setting-missing:setting} for {service}, in its environment: section or env file'
+          when: [python/settings-missing]
         - do: 'Set the missing variable for {service}, in its environment: section or env file'
     - do: 'Recreate {service}; a restart keeps the old environment'
       operation: recreate

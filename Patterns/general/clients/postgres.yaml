@@ -177,6 +177,19 @@ rules:
       no-match:
         - '2026-01-05 10:00:00.000 UTC [41] ERROR:  duplicate key value violates unique constraint "orders_pkey"'
 
+  - match: 'UniqueViolation{}duplicate key value violates unique constraint "{name}"'
+    unless: '_pkey"'
+    class: program-bug
+    title: A new row violates the unique constraint {name}
+    check: >-
+      Look for the row that already has this value; the error's DETAIL names it. Then correct the new data, or let
+      the application update that row.
+    examples:
+      match:
+        - 'psycopg2.errors.UniqueViolation: duplicate key value violates unique constraint "orders_number_key"'
+      no-match:
+        - 'psycopg2.errors.UniqueViolation: duplicate key value violates unique constraint "orders_pkey"'
+
   - match: 'FATAL: {}role "{user}" does not exist'
     class: database-not-prepared
     title: PostgreSQL has no role {user}

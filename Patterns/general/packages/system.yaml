@@ -5,8 +5,8 @@ rules:
     title: apt does not know the package {name}
     meaning: Images come without package lists. The package may also have another name in this release.
     fix: >-
-      Run `apt-get update && apt-get install -y {name}` in one RUN step. If it still fails, look up the name with `apt-cache
-      search`.
+      Run `apt-get update && apt-get install -y {name}` in one RUN step. Check with `apt-cache search` that the
+      image's release has a package of that name.
     examples:
       match:
         - 'E: Unable to locate package curl'

@@ -11,6 +11,7 @@ rules:
     proves-not: Which ones; the client is told.
     also:
       - weaviate/replication/not-enough-replicas
+    check: Read the reason in the line and in the client's response. Send the failed objects again once it is resolved.
     source: weaviate/weaviate adapters/handlers/grpc/v1/batch/worker.go @v1.36.0
     examples:
       match:
@@ -30,6 +31,7 @@ rules:
     versions: '>=1.34.0'
     proves: Some references or objects of a batch were not stored at this attempt.
     proves-not: Which ones; the client is told.
+    check: Read the reason in the line and in the client's response. Send the failed objects again once it is resolved.
     source: weaviate/weaviate adapters/handlers/grpc/v1/batch/worker.go @v1.36.0
     examples:
       match:
@@ -50,6 +52,9 @@ rules:
     also:
       - weaviate/api/count-failed
       - weaviate/replication/peer-error
+    check: >-
+      Run `logtriage cluster` to see which nodes have the collection. If none has it, correct its name in the client,
+      or create it.
     source: weaviate/weaviate usecases/replica/errors/errors.go
     examples:
       match:
@@ -64,6 +69,7 @@ rules:
     match: 'classification execution failure'
     proves: A classification was not finished.
     proves-not: That objects are lost.
+    check: Read the reason in the line, and start the operation again once it is resolved.
     source: weaviate/weaviate usecases/classification/classifier_run.go
     examples:
       match:
@@ -137,6 +143,9 @@ rules:
       path: '^{path:word}$'
     proves: Reading the request or writing the answer took longer than the server allows.
     proves-not: Whether the client or the network is slow.
+    check: >-
+      Look at the node's CPU and memory with `docker stats --no-stream`. If it is not busy, send smaller requests or
+      allow them more time.
     source: weaviate/weaviate adapters/handlers/rest/panics_middleware.go
     examples:
       match:
@@ -178,6 +187,9 @@ rules:
     proves-not: Whether it is missing there only, or everywhere.
     also:
       - weaviate/api/request-failed
+    check: >-
+      Run `logtriage cluster` to see which nodes have the collection. If none has it, correct its name in the client,
+      or create it.
     source: weaviate/weaviate adapters/repos/db/batch.go, usecases/schema
     examples:
       match:
@@ -230,6 +242,7 @@ rules:
     also:
       - weaviate/api/count-failed
       - weaviate/api/node-status-missing
+    check: Check that CLUSTER_DATA_BIND_PORT is the gossip port plus one on every node; peers assume that.
     source: weaviate/weaviate recordings data-port-clash@1.39.0
     examples:
       match:
@@ -300,6 +313,7 @@ rules:
     services: [weaviate]
     proves: An export of data was not finished.
     proves-not: That stored data is affected.
+    check: Read the reason in the line, and start the operation again once it is resolved.
     source: weaviate/weaviate usecases/export/participant.go @v1.39.0
     examples:
       match:
@@ -318,6 +332,8 @@ rules:
     match: 'could not (re)build graphql provider'
     proves: GraphQL requests see an old schema or none.
     proves-not: That collections are lost.
+    check: >-
+      Look in the line for the collection or property that is refused, and check that ENABLE_MODULES has its modules.
     source: weaviate/weaviate adapters/handlers/graphql/local @v1.32.5
     examples:
       match:
@@ -366,6 +382,7 @@ rules:
       - 'sparseSearch failed'
     proves: The vector part or the keyword part of a search failed.
     proves-not: 'Why: see the error.'
+    check: Run the vector search and the keyword search separately, to see which one fails and why.
     source: weaviate/weaviate usecases/traverser/explorer_hybrid.go
     examples:
       match:
@@ -384,6 +401,9 @@ rules:
     proves-not: Whether it lacks the schema entry permanently or briefly.
     also:
       - weaviate/api/request-failed
+    check: >-
+      Run `logtriage cluster` to see which nodes have the collection. If none has it, correct its name in the client,
+      or create it.
     source: weaviate/weaviate usecases/sharding/remote_index_incoming.go
     examples:
       match:
@@ -427,6 +447,7 @@ rules:
     proves-not: Whether it is down, starting or listens elsewhere.
     also:
       - weaviate/api/data-port-no-http
+    check: See with `docker ps --all` whether the peer in the line runs. If it does, read its log at the same time.
     source: weaviate/weaviate adapters/repos/db/nodes.go @v1.39.0; recording data-port-clash@1.39.0
     examples:
       match:
@@ -444,6 +465,7 @@ rules:
     versions: '>=1.27.11'
     proves: The schema of this node is behind that of the leader, or there is no leader.
     proves-not: That it stays so.
+    check: Run `logtriage cluster` to see whether there is a leader, and which nodes do not answer.
     source: weaviate/weaviate usecases/schema/get_class.go @v1.32.5
     examples:
       match:
@@ -464,6 +486,7 @@ rules:
     versions: '>=1.36.0'
     proves: Expired objects still exist; the next run tries again.
     proves-not: That other objects are affected.
+    check: The work is tried again by itself. If the line keeps coming, resolve the reason that it gives.
     source: weaviate/weaviate usecases/object_ttl/object_ttl.go @v1.36.0
     examples:
       match:
@@ -483,6 +506,9 @@ rules:
     proves-not: A fault.
     also:
       - weaviate/api/request-failed
+    fix: >-
+      If these requests should be served, change OPERATIONAL_MODE or its runtime override. Ask first who set it, and
+      why.
     source: weaviate/weaviate usecases/config/operational_mode.go @v1.35.0
     examples:
       match:
@@ -502,6 +528,7 @@ rules:
     proves-not: Whether the peer is down, still starting, or listens elsewhere.
     also:
       - weaviate/api/request-failed
+    check: See with `docker ps --all` whether the peer in the line runs. If it does, read its log at the same time.
     source: recordings quorum-lost@1.32.5, one-node-down-cl-all@1.39.0
     examples:
       match:
@@ -538,6 +565,7 @@ rules:
     proves-not: That the service is down for others.
     also:
       - weaviate/api/peer-data-port-unreachable
+    check: Read the reason in the line, and the node's log at the same time.
     source: weaviate/weaviate adapters/handlers/rest/requests_total_metrics.go @v1.32.5
     examples:
       match:
@@ -571,6 +599,7 @@ rules:
     also:
       - weaviate/api/request-without-leader
       - weaviate/api/request-failed
+    check: Run `logtriage cluster` to see whether there is a leader, and which nodes do not answer.
     source: weaviate/weaviate adapters/handlers/rest/handlers_schema.go
     examples:
       match:
@@ -599,6 +628,9 @@ rules:
     match: 'search timed out, returning partial results'
     proves: The search ran out of time and answered with what it had.
     proves-not: That data is missing.
+    check: >-
+      Look at the node's CPU and memory with `docker stats --no-stream`. If it is not busy, send smaller requests or
+      allow them more time.
     source: weaviate/weaviate adapters/repos/db/lsmkv/search_segment.go @v1.32.5
     examples:
       match:
@@ -616,6 +648,9 @@ rules:
     in: text
     proves: This query was slow.
     proves-not: Why.
+    check: >-
+      Look at the node's CPU and memory with `docker stats --no-stream`. If it is not busy, send smaller requests or
+      allow them more time.
     source: weaviate/weaviate adapters/repos/db/helpers/slow_queries.go
     examples:
       match:

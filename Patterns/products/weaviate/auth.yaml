@@ -29,6 +29,7 @@ rules:
     proves-not: Which of them, beyond the text.
     also:
       - weaviate/startup/config-invalid
+    fix: Correct the AUTHORIZATION_ variable that the error names. Keep authorization enabled.
     source: weaviate/weaviate adapters/handlers/rest/configure_api.go
     examples:
       match:
@@ -82,6 +83,7 @@ rules:
     proves-not: That any work failed. A client that needs the answer logs its own error.
     also:
       - weaviate/auth/denied
+    fix: Give the monitor a key whose role may read the cluster and its nodes.
     source: weaviate/weaviate usecases/auth/authorization/rbac/authorizer.go @v1.39.0
     examples:
       match:
@@ -178,6 +180,7 @@ rules:
     proves-not: 'Which of the two: see the error.'
     also:
       - weaviate/auth/oidc-issuer-unreachable
+    check: Check the AUTHENTICATION_OIDC_ variables, and that the issuer's address answers from inside the container.
     source: weaviate/weaviate adapters/handlers/rest/configure_server.go
     examples:
       match:
@@ -194,6 +197,7 @@ rules:
     proves-not: Whether the address or the network is at fault.
     also:
       - weaviate/auth/oidc-failed
+    check: Check the AUTHENTICATION_OIDC_ variables, and that the issuer's address answers from inside the container.
     source: weaviate/weaviate usecases/auth/authentication/oidc/middleware.go
     examples:
       match:
@@ -207,6 +211,7 @@ rules:
     match: 'TLS verification disabled for OIDC connections'
     proves: AUTHENTICATION_OIDC_INSECURE_SKIP_TLS_VERIFY is set.
     proves-not: That anybody uses it.
+    fix: Give the node the issuer's CA certificate, so that it can check the certificate again.
     source: weaviate/weaviate usecases/auth/authentication/oidc/middleware.go @v1.37.0
     examples:
       match:
@@ -222,6 +227,7 @@ rules:
       action: '^authorize$'
     proves: The permission check failed with an error for a request.
     proves-not: 'Why: see the error.'
+    check: Read the reason in the line, and check the roles of the user who sent the request.
     source: weaviate/weaviate usecases/auth/authorization/rbac/authorizer.go
     examples:
       match:

@@ -6,6 +6,9 @@ rules:
     match: 'failed to access-check s3 backup module'
     proves: The bucket, the endpoint or the credentials do not work.
     proves-not: Which of these.
+    check: >-
+      Check the bucket's name, the endpoint and the credentials in the backup module's variables, and that the store
+      has room.
     source: weaviate/weaviate modules/backup-s3/client.go
     examples:
       match:
@@ -51,6 +54,9 @@ rules:
       level: error
     proves: The backup or restore was not finished.
     proves-not: That stored data is affected.
+    check: >-
+      Ask for the status of the backup or restore, which has the reason. Do not rely on this backup until it reports
+      SUCCESS.
     source: weaviate/weaviate usecases/backup/coordinator.go
     examples:
       match:
@@ -81,6 +87,9 @@ rules:
     match: 'bucket backup memtable flush failed'
     proves: The process exited during a backup.
     proves-not: That stored data is lost.
+    check: >-
+      Check that the data volume has free space and can be written: `docker compose -f {compose-file} exec {service}
+      df -h`.
     source: weaviate/weaviate adapters/repos/db/lsmkv/bucket_backup.go @v1.27.0
     examples:
       match:
@@ -192,6 +201,7 @@ rules:
     proves-not: What its value should be.
     also:
       - weaviate/module/init-failed
+    fix: Set {variable}, or take the backup module out of ENABLE_MODULES.
     source: weaviate/weaviate modules/backup-s3/module.go
     examples:
       match:
@@ -211,6 +221,9 @@ rules:
       - 'failed to remove backup staging dir'
     proves: The backup store did not save the status, so the status shown may be out of date.
     proves-not: That stored data is affected.
+    check: >-
+      Check the bucket's name, the endpoint and the credentials in the backup module's variables, and that the store
+      has room.
     source: weaviate/weaviate usecases/backup/coordinator.go @v1.39.0
     examples:
       match:
@@ -232,6 +245,9 @@ rules:
     versions: '>=1.32.18'
     proves: The backup store refused or failed.
     proves-not: That stored data is affected.
+    check: >-
+      Check the bucket's name, the endpoint and the credentials in the backup module's variables, and that the store
+      has room.
     source: weaviate/weaviate usecases/backup/backend.go @v1.35.0
     examples:
       match:
@@ -251,6 +267,7 @@ rules:
     proves-not: That the backup is damaged.
     also:
       - weaviate/api/request-failed
+    fix: Use the version that created this backup, or a newer one.
     source: weaviate/weaviate usecases/backup/scheduler.go
     examples:
       match:

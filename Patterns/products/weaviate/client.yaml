@@ -7,6 +7,7 @@ rules:
     in: text
     proves: The program closed its client before this request.
     proves-not: A fault of the server.
+    fix: Keep the client open until its last request, or call connect() again.
     source: weaviate/weaviate-python-client weaviate/exceptions.py, weaviate/connect/v4.py; weaviate/typescript-client src/errors.ts
     examples:
       match:
@@ -73,6 +74,7 @@ rules:
     in: text
     proves: All objects of one request were refused; the message says why.
     proves-not: 'A fault of the server: the objects may not match the collection.'
+    check: Read the reason in the line and in the client's response. Send the failed objects again once it is resolved.
     source: weaviate/weaviate-python-client weaviate/exceptions.py, weaviate/connect/v4.py; weaviate/typescript-client src/errors.ts
     examples:
       match:
@@ -90,6 +92,7 @@ rules:
     in: text
     proves: Some objects of one request were refused.
     proves-not: 'Why: the client holds the messages.'
+    check: Read the reason in the line and in the client's response. Send the failed objects again once it is resolved.
     source: weaviate/weaviate-python-client weaviate/exceptions.py, weaviate/connect/v4.py; weaviate/typescript-client src/errors.ts
     examples:
       match:
@@ -109,6 +112,7 @@ rules:
     proves-not: How long that lasted.
     also:
       - weaviate/client/status-unexpected
+    check: Run `logtriage cluster` to see whether there is a leader, and which nodes do not answer.
     source: weaviate/weaviate-python-client weaviate/exceptions.py, weaviate/connect/v4.py; weaviate/typescript-client src/errors.ts
     examples:
       match:
@@ -125,6 +129,7 @@ rules:
     in: text
     proves: Weaviate refused this query or did not respond; the message has the details.
     proves-not: That Weaviate is down for others.
+    check: Read the reason in the line, and the node's log at the same time.
     source: weaviate/weaviate-python-client weaviate/exceptions.py, weaviate/connect/v4.py; weaviate/typescript-client src/errors.ts
     examples:
       match:
@@ -140,6 +145,7 @@ rules:
     in: text
     proves: Weaviate did not do this request in several tries.
     proves-not: Why, beyond the text.
+    check: Read the reason in the line, and the node's log at the same time.
     source: weaviate/weaviate-python-client weaviate/exceptions.py, weaviate/connect/v4.py; weaviate/typescript-client src/errors.ts
     examples:
       match:
@@ -158,6 +164,7 @@ rules:
     proves-not: 'That it was the fault of the server: a status below 500 is usually one of the request.'
     also:
       - weaviate/client/no-leader
+    check: Read the reason in the line, and the node's log at the same time.
     source: weaviate/weaviate-python-client weaviate/exceptions.py, weaviate/connect/v4.py; weaviate/typescript-client src/errors.ts
     examples:
       match:
@@ -175,6 +182,9 @@ rules:
     in: text
     proves: Weaviate did not answer within the time that this client waits.
     proves-not: Whether Weaviate is slow, waits for replicas or is stuck.
+    check: >-
+      Look at the node's CPU and memory with `docker stats --no-stream`. If it is not busy, send smaller requests or
+      allow them more time.
     source: weaviate/weaviate-python-client weaviate/exceptions.py, weaviate/connect/v4.py; weaviate/typescript-client src/errors.ts
     examples:
       match:
@@ -190,6 +200,7 @@ rules:
     in: text
     proves: The program uses something that this version does not have.
     proves-not: A fault of the server.
+    fix: Upgrade Weaviate after a backup, or use a client version that supports this server.
     source: weaviate/weaviate-python-client weaviate/exceptions.py, weaviate/connect/v4.py; weaviate/typescript-client src/errors.ts
     examples:
       match:

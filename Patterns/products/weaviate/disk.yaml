@@ -11,6 +11,7 @@ rules:
     proves-not: Which files are damaged.
     also:
       - weaviate/storage/flush-failed
+    check: Look for errors of the disk in the host's `dmesg`, and copy the data to another disk while it can be read.
     source: Linux, in errors of Weaviate
     examples:
       match:
@@ -69,6 +70,7 @@ rules:
     versions: '>=1.36.0'
     proves: Resource usage fell, but some shards of this node still reject writes.
     proves-not: Which shards.
+    check: Run `logtriage cluster` to see which shards are still read-only, and look in the log for the reason.
     source: weaviate/weaviate adapters/repos/db/resource_use.go @v1.36.0
     examples:
       match:
@@ -82,6 +84,9 @@ rules:
     match: 'failed to set to READONLY'
     proves: The process exited while it protected its data from a full disk.
     proves-not: That data is lost.
+    check: >-
+      Check that the data volume has free space and can be written: `docker compose -f {compose-file} exec {service}
+      df -h`.
     source: weaviate/weaviate adapters/repos/db/resource_use.go
     examples:
       match:
@@ -131,6 +136,7 @@ rules:
     identifies: true
     proves: The file system behind the data path is fuller than DISK_USE_WARNING_PERCENTAGE.
     proves-not: 'That Weaviate itself uses the space: the whole file system is counted.'
+    fix: Free space on the disk or enlarge it. At DISK_USE_READONLY_PERCENTAGE, the shards reject writes.
     source: weaviate/weaviate adapters/repos/db/resource_use.go
     examples:
       match:
@@ -144,6 +150,7 @@ rules:
     match: 'failed to read disk usage'
     proves: The guard against a full disk does not work on this node.
     proves-not: That the disk is full.
+    check: Check that PERSISTENCE_DATA_PATH exists in the container and can be read.
     source: weaviate/weaviate adapters/repos/db/disk_use_unix.go
     examples:
       match:

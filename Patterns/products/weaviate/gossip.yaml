@@ -24,6 +24,7 @@ rules:
     match: 'failed to configure memberlist addresses'
     proves: CLUSTER_BIND_ADDR or CLUSTER_ADVERTISE_ADDR cannot be used, and the process exits.
     proves-not: Which one, beyond the text.
+    fix: Set CLUSTER_ADVERTISE_ADDR and CLUSTER_BIND_ADDR to IP addresses that this container can use.
     source: weaviate/weaviate usecases/cluster/state.go @v1.39.0
     examples:
       match:
@@ -39,6 +40,9 @@ rules:
     identifies: true
     proves: At this moment this node was the only gossip member that it knew, although CLUSTER_JOIN names others.
     proves-not: 'A fault: nodes that start before their seed log it for some seconds.'
+    check: >-
+      Check that the hosts in CLUSTER_JOIN run, share a network with this node, and use that port as
+      CLUSTER_GOSSIP_BIND_PORT.
     source: weaviate/weaviate usecases/cluster/state.go @v1.32.5; recording slow-disk-start-order@1.32.5
     examples:
       match:
@@ -53,6 +57,7 @@ rules:
     versions: '>=1.31.19'
     proves: A gossip setting has a value that this version refuses, and the process exits.
     proves-not: That other settings are right.
+    fix: Correct the CLUSTER_ variable that the error names.
     source: weaviate/weaviate usecases/cluster/state.go @v1.39.0
     examples:
       match:
@@ -86,6 +91,7 @@ rules:
     identifies: true
     proves: Peers do not know this node's free disk space and similar details.
     proves-not: That gossip itself fails.
+    check: Check that PERSISTENCE_DATA_PATH exists in the container and can be read.
     source: weaviate/weaviate usecases/cluster/state.go @v1.25.0
     examples:
       match:
@@ -103,6 +109,7 @@ rules:
       level: 'error'
     proves: The free space of the data path could not be read; placement does not take it into account.
     proves-not: That the disk is full.
+    check: Check that PERSISTENCE_DATA_PATH exists in the container and can be read.
     source: weaviate/weaviate usecases/cluster/delegate.go @v1.32.5
     examples:
       match:
@@ -132,6 +139,7 @@ rules:
       - 'memberlist.wan:'
     proves: A member could not be answered or understood at this moment.
     proves-not: That it is down.
+    check: Run `logtriage cluster` to see whether all nodes know each other, and run the same version.
     source: weaviate/weaviate usecases/cluster/log_workaround.go (hashicorp/memberlist v0.5.2 net.go)
     examples:
       match:
@@ -180,6 +188,7 @@ rules:
     proves-not: Which client it is when the address is not a peer.
     also:
       - weaviate/gossip/invalid-message
+    check: Check that CLUSTER_DATA_BIND_PORT is the gossip port plus one on every node; peers assume that.
     source: hashicorp/memberlist v0.5.2 and v0.5.4, through weaviate/weaviate usecases/cluster/log_workaround.go; recording data-port-clash@1.39.0
     examples:
       match:
@@ -246,6 +255,9 @@ rules:
     also:
       - weaviate/gossip/join-failed
       - weaviate/gossip/join-refused
+    check: >-
+      Check that the hosts in CLUSTER_JOIN run, share a network with this node, and use that port as
+      CLUSTER_GOSSIP_BIND_PORT.
     source: weaviate/weaviate usecases/cluster/state.go @v1.32.5
     examples:
       match:
@@ -345,6 +357,9 @@ rules:
     identifies: true
     proves: No host in CLUSTER_JOIN was reachable during startup; this node runs without gossip peers.
     proves-not: 'That it stays so: where more than one voter is expected the join is repeated.'
+    check: >-
+      Check that the hosts in CLUSTER_JOIN run, share a network with this node, and use that port as
+      CLUSTER_GOSSIP_BIND_PORT.
     source: weaviate/weaviate usecases/cluster/state.go @v1.39.0
     examples:
       match:
@@ -434,6 +449,7 @@ rules:
       - 'memberlist.wan:'
     proves: The gossip listener got an error from the system.
     proves-not: That it lasts.
+    check: 'Read the system''s error in the line. For too many open files, raise `ulimits: nofile` of the service.'
     source: weaviate/weaviate usecases/cluster/log_workaround.go (hashicorp/memberlist v0.5.2 net_transport.go)
     examples:
       match:
@@ -513,6 +529,7 @@ rules:
       - 'memberlist.wan:'
     proves: This node does not take the other one into its list.
     proves-not: Why, beyond the text.
+    check: Run `logtriage cluster` to see whether all nodes know each other, and run the same version.
     source: weaviate/weaviate usecases/cluster/log_workaround.go (hashicorp/memberlist v0.5.2 state.go)
     examples:
       match:
@@ -545,6 +562,7 @@ rules:
       - 'memberlist.wan:'
     proves: The gossip port received bytes that are not a complete gossip message.
     proves-not: 'Harm: a probe, a scanner or a cut connection shows it too.'
+    check: Find out who has the sender's address. If it is a node, compare its ports with those of the others.
     source: weaviate/weaviate usecases/cluster/log_workaround.go (hashicorp/memberlist v0.5.1 to v0.5.4 net.go)
     examples:
       match:
@@ -567,6 +585,7 @@ rules:
     proves-not: 'A setting at fault, when it stops after a moment: containers that swapped addresses cause it too.'
     also:
       - weaviate/gossip/name-conflict
+    check: Find the two containers that have this CLUSTER_HOSTNAME. Do not rename a node that holds data.
     source: hashicorp/memberlist v0.5.2 and v0.5.4, through weaviate/weaviate usecases/cluster/log_workaround.go; recording duplicate-hostname@1.32.5
     examples:
       match:
@@ -610,6 +629,7 @@ rules:
     proves-not: That it is still so.
     also:
       - weaviate/gossip/send-failed
+    check: See with `docker inspect` whether the container is still attached to the network of its peers.
     source: hashicorp/memberlist v0.5.2 and v0.5.4, through weaviate/weaviate usecases/cluster/log_workaround.go; recording partition-and-heal@1.32.5
     examples:
       match:
@@ -647,6 +667,9 @@ rules:
     identifies: true
     proves: The gossip listener could not be created, and the process exits.
     proves-not: Which setting is at fault, beyond the text.
+    check: >-
+      Read the reason in the line. Check that no two CLUSTER_ or RAFT_ ports of this node are the same, and that its
+      address belongs to the container.
     source: weaviate/weaviate usecases/cluster/state.go @v1.32.5 and @v1.39.0
     examples:
       match:
@@ -668,6 +691,7 @@ rules:
       - 'memberlist.wan:'
     proves: The node is too busy, or floods of gossip arrive.
     proves-not: That a member is down.
+    check: Look at the node's CPU use with `docker stats --no-stream`, and at the load of its disk.
     source: weaviate/weaviate usecases/cluster/log_workaround.go (hashicorp/memberlist v0.5.2 net.go)
     examples:
       match:
@@ -687,6 +711,9 @@ rules:
     proves-not: Whether the setting or the peers are at fault.
     also:
       - weaviate/gossip/resolve-failed
+    check: >-
+      Check that the hosts in CLUSTER_JOIN run, share a network with this node, and use that port as
+      CLUSTER_GOSSIP_BIND_PORT.
     source: weaviate/weaviate usecases/cluster/state.go @v1.39.0
     examples:
       match:
@@ -758,6 +785,7 @@ rules:
       - 'memberlist.wan:'
     proves: A full exchange of gossip state with that member failed at the address that it advertises.
     proves-not: 'That the member is down: an advertised address that leads elsewhere shows the same.'
+    check: See with `docker ps --all` whether the peer in the line runs. If it does, read its log at the same time.
     source: hashicorp/memberlist v0.5.2 and v0.5.4, through weaviate/weaviate usecases/cluster/log_workaround.go; recording advertise-bad-address@1.32.5
     examples:
       match:
@@ -850,6 +878,9 @@ rules:
     proves-not: 'That the name is wrong: it is also unknown while its container is stopped.'
     also:
       - weaviate/gossip/rejoin-failed
+    check: >-
+      Check that the hosts in CLUSTER_JOIN run, share a network with this node, and use that port as
+      CLUSTER_GOSSIP_BIND_PORT.
     source: hashicorp/memberlist v0.5.2 and v0.5.4, through weaviate/weaviate usecases/cluster/log_workaround.go; recording cluster-join-wrong-host@1.32.5
     examples:
       match:
@@ -876,6 +907,7 @@ rules:
     proves-not: How long that lasted.
     also:
       - weaviate/gossip/network-unreachable
+    check: See with `docker inspect` whether the container is still attached to the network of its peers.
     source: hashicorp/memberlist v0.5.2 and v0.5.4, through weaviate/weaviate usecases/cluster/log_workaround.go
     examples:
       match:

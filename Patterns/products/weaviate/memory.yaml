@@ -19,6 +19,7 @@ rules:
     match: 'cannot load vector into cache due to memory pressure'
     proves: Searches read vectors from disk and are slow.
     proves-not: That results are wrong.
+    fix: Give the node more memory, and raise GOMEMLIMIT with it.
     source: weaviate/weaviate adapters/repos/db/vector/cache/sharded_lock_cache.go @v1.32.5
     examples:
       match:
@@ -54,6 +55,7 @@ rules:
       - 'skipping hnsw snapshot due to memory pressure'
     proves: Segments or logs pile up because the heap is close to GOMEMLIMIT.
     proves-not: That data is lost.
+    fix: Give the node more memory, and raise GOMEMLIMIT with it.
     source: weaviate/weaviate adapters/repos/db/lsmkv/segment_group_compaction.go @v1.32.5
     examples:
       match:
@@ -140,6 +142,7 @@ rules:
     identifies: true
     proves: The live heap is above MEMORY_WARNING_PERCENTAGE of GOMEMLIMIT.
     proves-not: That memory runs out.
+    fix: Give the node more memory, and raise GOMEMLIMIT with it.
     source: weaviate/weaviate adapters/repos/db/resource_use.go
     examples:
       match:

@@ -25,6 +25,7 @@ rules:
     match: 'batch vectorizer worker recovered from panic: {reason:rest}'
     proves: One batch was not vectorised; the node continued.
     proves-not: Whose fault it is.
+    check: Read the reason in the line and in the client's response. Send the failed objects again once it is resolved.
     source: weaviate/weaviate usecases/modulecomponents/batch/batch.go @v1.39.0
     examples:
       match:
@@ -38,6 +39,8 @@ rules:
     match: 'parsing class error'
     proves: An entry of the schema could not be understood by this node, usually for a missing module or another version.
     proves-not: That the entry is lost.
+    check: >-
+      Look in the line for the collection or property that is refused, and check that ENABLE_MODULES has its modules.
     source: weaviate/weaviate usecases/schema/get_class.go @v1.32.5
     examples:
       match:
@@ -51,6 +54,7 @@ rules:
     match: 'could not connect to contextionary at startup, trying again in 1 sec'
     proves: The node waits for its text2vec-contextionary service.
     proves-not: That it never answers.
+    check: Check that the contextionary service runs, and that CONTEXTIONARY_URL has its name and port.
     source: weaviate/weaviate modules/text2vec-contextionary/client/contextionary.go
     examples:
       match:
@@ -86,6 +90,7 @@ rules:
     identifies: true
     proves: The process exited because it could not load the modules in ENABLE_MODULES.
     proves-not: Which entry is at fault, beyond the text.
+    fix: Correct the name in ENABLE_MODULES, or set the variable that the module asks for in the error.
     source: weaviate/weaviate adapters/handlers/rest/configure_api.go
     examples:
       match:
@@ -103,6 +108,7 @@ rules:
     proves-not: Whether other nodes have it.
     also:
       - weaviate/startup/config-invalid
+    fix: Add {module} to ENABLE_MODULES on every node, or correct that name where it is used.
     source: weaviate/weaviate usecases/modules/vectorizer.go
     examples:
       match:
@@ -118,6 +124,9 @@ rules:
     proves-not: Whether the service is down, slow or under another name.
     also:
       - weaviate/module/init-failed
+    check: >-
+      Check that the module's inference service runs and is ready, and that its address in the settings has the
+      service's name and inner port.
     source: weaviate/weaviate modules/*/clients/startup.go
     examples:
       match:
@@ -171,6 +180,8 @@ rules:
     also:
       - weaviate/request/provider-path-unknown
       - weaviate/api/request-failed
+    check: >-
+      Check that the collection's apiEndpoint reaches Ollama from inside the container, and that Ollama has the model.
     source: weaviate/weaviate modules/generative-ollama/clients/ollama.go @v1.32.5
     examples:
       match:
@@ -190,6 +201,7 @@ rules:
     also:
       - weaviate/request/provider-rate-limit
       - weaviate/api/request-failed
+    check: 'Read the status in the line: 401 means a wrong API key, 404 a wrong model, and 429 the provider''s limit.'
     source: weaviate/weaviate usecases/modulecomponents/clients
     examples:
       match:
@@ -254,6 +266,9 @@ rules:
     also:
       - weaviate/request/provider-not-resolved
       - weaviate/api/request-failed
+    check: >-
+      Check that the module's inference service runs and is ready, and that its address in the settings has the
+      service's name and inner port.
     source: weaviate/weaviate modules/*/vectorizer/*.go
     examples:
       match:

@@ -9,6 +9,7 @@ rules:
     versions: '>=1.25.0'
     proves: The RAFT listener got an error from the system, usually the limit of open files.
     proves-not: That the leader is affected.
+    check: 'Read the system''s error in the line. For too many open files, raise `ulimits: nofile` of the service.'
     source: weaviate/weaviate hashicorp/raft net_transport.go v1.7.2
     examples:
       match:
@@ -30,6 +31,7 @@ rules:
     versions: '>=1.25.0'
     proves: At this moment the leader could not hand log entries to this member.
     proves-not: Why, and whether the member is stopped.
+    check: See with `docker ps --all` whether the peer in the line runs. If it does, read its log at the same time.
     source: hashicorp/raft replication.go v1.7.2
     examples:
       match:
@@ -61,6 +63,9 @@ rules:
     identifies: true
     proves: This node could not apply a command of the RAFT log.
     proves-not: 'That other nodes could: their schema may differ now.'
+    check: >-
+      Read the reason in the line, and run `logtriage cluster` to see whether this node's schema differs from the
+      others.
     source: weaviate/weaviate cluster/store_apply.go @v1.27.0
     examples:
       match:
@@ -76,6 +81,7 @@ rules:
     identifies: true
     proves: One schema command held up all others for this time.
     proves-not: 'Why: a slow disk is the usual reason.'
+    check: Look at the node's CPU use with `docker stats --no-stream`, and at the load of its disk.
     source: weaviate/weaviate cluster/schema/manager.go @v1.39.0
     examples:
       match:
@@ -94,6 +100,7 @@ rules:
     proves-not: That the advertised address is wrong for peers.
     also:
       - weaviate/raft/meta-store-failed
+    fix: Set CLUSTER_ADVERTISE_ADDR and CLUSTER_BIND_ADDR to IP addresses that this container can use.
     source: weaviate/weaviate cluster/store.go @v1.32.0
     examples:
       match:
@@ -112,6 +119,9 @@ rules:
     versions: '>=1.25.0'
     proves: This node already holds RAFT state and therefore did not make a new cluster.
     proves-not: 'A fault: it joins its old cluster instead when that is still there.'
+    check: >-
+      Run `logtriage cluster` to see whether all nodes have the same leader and members. Keep the data of every node
+      until you know.
     source: weaviate/weaviate cluster/store/store.go @v1.25.0, cluster/store_cluster_rpc.go @v1.27.0
     examples:
       match:
@@ -227,6 +237,7 @@ rules:
     identifies: true
     proves: Creating a collection failed because the leader could not be asked.
     proves-not: 'Why: see the error.'
+    check: Run `logtriage cluster` to see whether there is a leader, and which nodes do not answer.
     source: weaviate/weaviate usecases/schema/class.go @v1.32.5
     examples:
       match:
@@ -259,6 +270,9 @@ rules:
     services: [weaviate]
     proves: An entry of the log is damaged or of another version.
     proves-not: Which of the two.
+    check: >-
+      Stop the node and copy its data folder before you change anything. Then check whether a newer version has run on
+      this data, and whether the disk was full.
     source: weaviate/weaviate cluster/store_apply.go @v1.27.0
     examples:
       match:
@@ -407,6 +421,9 @@ rules:
     services: [weaviate]
     proves: A collection or shard failed to load, and the node does not become ready.
     proves-not: 'Which one: see the error.'
+    check: >-
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
+      before you change any file in it.
     source: weaviate/weaviate cluster/store.go @v1.27.0
     examples:
       match:
@@ -429,6 +446,7 @@ rules:
     versions: '>=1.31.0'
     proves: A background task of the whole cluster failed or is retried.
     proves-not: That data is affected.
+    check: Read the reason in the line, and start the operation again once it is resolved.
     source: weaviate/weaviate cluster/distributedtask/scheduler.go @v1.39.0
     examples:
       match:
@@ -610,6 +628,7 @@ rules:
     proves-not: That the member is down.
     also:
       - weaviate/raft/peer-not-in-gossip
+    check: Check that the named member runs, and still has the CLUSTER_HOSTNAME under which it joined.
     source: hashicorp/raft net_transport.go v1.7.2; recording class-created-while-node-down@1.39.0
     examples:
       match:
@@ -630,6 +649,7 @@ rules:
     versions: '>=1.25.0'
     proves: Handing entries or a snapshot to a member failed at this moment.
     proves-not: That the member is down.
+    check: See with `docker ps --all` whether the peer in the line runs. If it does, read its log at the same time.
     source: weaviate/weaviate hashicorp/raft replication.go v1.7.2
     examples:
       match:
@@ -694,6 +714,7 @@ rules:
     versions: '>=1.25.15 <1.30.0'
     proves: RAFT_ENABLE_FQDN_RESOLVER is on, and the name of this node has no address.
     proves-not: That the node is down.
+    check: Check that the member runs, and that its node name with RAFT_FQDN_RESOLVER_TLD resolves from this container.
     source: weaviate/weaviate cluster/resolver @v1.27.27
     examples:
       match:
@@ -730,6 +751,7 @@ rules:
         - 'msgpack decode error {reason:rest}'
     proves: Bytes that are not a RAFT message arrived on the RAFT port.
     proves-not: 'Harm: a probe or scanner does it too.'
+    check: Find out who has the sender's address. If it is a node, compare its ports with those of the others.
     source: weaviate/weaviate hashicorp/raft net_transport.go v1.7.2
     examples:
       match:
@@ -836,6 +858,9 @@ rules:
     proves-not: 'Why: it may be meant so, or its name may be missing or spelt otherwise in RAFT_JOIN.'
     also:
       - weaviate/raft/join-failed
+    check: >-
+      Check that RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT are the same on all nodes, and that RAFT_JOIN has the
+      CLUSTER_HOSTNAME of each node that should vote.
     source: weaviate/weaviate cluster/bootstrap/bootstrap.go @v1.27.0 to @v1.39.0; recording raft-join-name-mismatch@1.39.0
     examples:
       match:
@@ -877,6 +902,7 @@ rules:
     versions: '>=1.25.0'
     proves: An entry of RAFT_JOIN has no usable port, and the process exited.
     proves-not: Which entry, unless the text names it.
+    fix: Write each entry of RAFT_JOIN as NAME or NAME:PORT, separated by commas.
     source: weaviate/weaviate adapters/handlers/rest/configure_api.go @v1.25.0 and @v1.39.0
     examples:
       match:
@@ -1063,6 +1089,7 @@ rules:
     identifies: true
     proves: This node knows a leader, but the leader's RPC port gave this error.
     proves-not: 'That the leader is down: the cause is in the text.'
+    check: See with `docker ps --all` whether the peer in the line runs. If it does, read its log at the same time.
     source: weaviate/weaviate cluster/raft_query_endpoints.go @v1.32.0
     examples:
       match:
@@ -1153,6 +1180,9 @@ rules:
     versions: '>=1.25.0'
     proves: An entry that was asked for is not in the log any more, or not readable.
     proves-not: 'That it is lost: older entries are replaced by a snapshot.'
+    check: >-
+      Read the reason in the line, and run `logtriage cluster` to see whether this node's schema differs from the
+      others.
     source: weaviate/weaviate hashicorp/raft raft.go v1.7.2
     examples:
       match:
@@ -1175,6 +1205,9 @@ rules:
     versions: '>=1.25.0'
     proves: At one index this node holds an entry of another term than its leader.
     proves-not: 'That entries were lost: that line follows when they are cleared.'
+    check: >-
+      Read the reason in the line, and run `logtriage cluster` to see whether this node's schema differs from the
+      others.
     source: hashicorp/raft raft.go v1.7.2; recording repair-merged-diverged@1.32.5
     examples:
       match:
@@ -1196,6 +1229,7 @@ rules:
     also:
       - weaviate/raft/bootstrap-timeout
       - weaviate/raft/store-corrupt
+    check: Read the reason at the end of the line. If no cluster was found, check that the other nodes of RAFT_JOIN run.
     source: weaviate/weaviate adapters/handlers/rest/configure_api.go @v1.32.0 (field error) and @v1.39.0 (in the message)
     examples:
       match:
@@ -1233,6 +1267,9 @@ rules:
     services: [weaviate]
     proves: This node was leader and failed to take over the old schema.
     proves-not: 'That the old schema is lost: it is still on disk.'
+    check: >-
+      Read the reason in the line, and run `logtriage cluster` to see whether this node's schema differs from the
+      others.
     source: weaviate/weaviate cluster/store.go @v1.25.0
     examples:
       match:
@@ -1331,6 +1368,7 @@ rules:
     also:
       - weaviate/raft/configured-alone
       - weaviate/raft/configured-servers
+    check: Run `logtriage cluster` to see whether there is a leader, and which nodes do not answer.
     source: weaviate/weaviate cluster/service.go @v1.27.0; recordings expect-3-only-2-nodes@1.32.5, raft-ports-differ@1.39.0
     examples:
       match:
@@ -1455,6 +1493,9 @@ rules:
     proves-not: 'That the voters are too few: non-voters may be meant.'
     also:
       - weaviate/raft/configuration-updated
+    check: >-
+      Check that RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT are the same on all nodes, and that RAFT_JOIN has the
+      CLUSTER_HOSTNAME of each node that should vote.
     source: hashicorp/raft raft.go v1.7.2, through weaviate/weaviate cluster/log/logger.go @v1.32.0; recording raft-join-misses-node3@1.32.5
     examples:
       match:
@@ -1490,6 +1531,9 @@ rules:
     identifies: true
     proves: 'The candidates that this node collected do not contain itself: RAFT_JOIN is unset or differs between the nodes.'
     proves-not: That the cluster is split; with the gossip fallback the nodes often still end in one cluster.
+    check: >-
+      Check that RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT are the same on all nodes, and that RAFT_JOIN has the
+      CLUSTER_HOSTNAME of each node that should vote.
     source: recordings seed-no-raft@1.36.0 and full-seed-with-app@1.39.0
     examples:
       match:
@@ -1575,6 +1619,9 @@ rules:
     proves-not: 'That the nodes ended in different clusters: the same lines appear where they found each other.'
     also:
       - weaviate/raft/notify-failed
+    check: >-
+      Check that RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT are the same on all nodes, and that RAFT_JOIN has the
+      CLUSTER_HOSTNAME of each node that should vote.
     source: recordings seed-no-raft@1.36.0 and seed-no-raft@1.39.0
     examples:
       match:
@@ -1598,6 +1645,7 @@ rules:
     proves-not: Whether the peer is down, still starting, or listens on another port.
     also:
       - weaviate/raft/notify-failed
+    check: Check that the peer runs, and that RAFT_INTERNAL_RPC_PORT is the same on all nodes.
     source: recordings raft-ports-differ@1.32.5 (kind), shared-volume@1.32.5
     examples:
       match:
@@ -1652,6 +1700,7 @@ rules:
     also:
       - weaviate/raft/append-failed
       - weaviate/raft/fallback-address
+    check: Check that the named member runs, and still has the CLUSTER_HOSTNAME under which it joined.
     source: weaviate/weaviate cluster/resolver/raft.go @v1.27.0; recording rolling-restart@1.32.5
     examples:
       match:
@@ -1689,6 +1738,7 @@ rules:
     versions: '>=1.25.0'
     proves: The leader got no answer from this member for longer than the lease.
     proves-not: That the member is down, or that quorum is lost.
+    check: See with `docker ps --all` whether the peer in the line runs. If it does, read its log at the same time.
     source: hashicorp/raft raft.go v1.7.2, through weaviate/weaviate cluster/log/logger.go @v1.32.0
     examples:
       match:
@@ -1832,6 +1882,9 @@ rules:
     identifies: true
     proves: No replica is moved from or to this node until it restarts.
     proves-not: That data is affected.
+    check: >-
+      Read the reason in the line. Replicas move again after a restart of this node; run `logtriage cluster` first to
+      see that the others are ready.
     source: weaviate/weaviate cluster/service.go @v1.32.0
     examples:
       match:
@@ -1906,6 +1959,9 @@ rules:
     services: [weaviate]
     proves: Peers cannot reach the RPC port of this node any more.
     proves-not: 'Why: see the error.'
+    check: >-
+      Read the reason in the line. Check that no two CLUSTER_ or RAFT_ ports of this node are the same, and that its
+      address belongs to the container.
     source: weaviate/weaviate cluster/rpc/server.go @v1.32.5
     examples:
       match:
@@ -1974,6 +2030,9 @@ rules:
     proves-not: 'That the schema is lost: an older snapshot or another node may have it.'
     also:
       - weaviate/raft/meta-store-failed
+    check: >-
+      Stop the node and copy its data folder before you change anything. Then check whether a newer version has run on
+      this data, and whether the disk was full.
     source: weaviate/weaviate hashicorp/raft api.go, file_snapshot.go v1.7.2
     examples:
       match:
@@ -1995,6 +2054,9 @@ rules:
       action: '^raft'
     proves: The schema could not be written to, or read from, a snapshot.
     proves-not: 'That the schema is lost: the log still holds it until it is compacted.'
+    check: >-
+      Check that the data volume has free space and can be written: `docker compose -f {compose-file} exec {service}
+      df -h`.
     source: weaviate/weaviate hashicorp/raft snapshot.go, replication.go v1.7.2
     examples:
       match:
@@ -2021,6 +2083,9 @@ rules:
     versions: '>=1.25.0'
     proves: Users, rights or tasks in the snapshot could not be read.
     proves-not: That collections are lost.
+    check: >-
+      Stop the node and copy its data folder before you change anything. Then check whether a newer version has run on
+      this data, and whether the disk was full.
     source: weaviate/weaviate cluster/store_snapshot.go @v1.39.0
     examples:
       match:
@@ -2044,6 +2109,9 @@ rules:
     versions: '>=1.25.0'
     proves: The snapshot of the schema could not be read.
     proves-not: That other nodes lost the schema.
+    check: >-
+      Stop the node and copy its data folder before you change anything. Then check whether a newer version has run on
+      this data, and whether the disk was full.
     source: weaviate/weaviate cluster/store_snapshot.go @v1.27.0
     examples:
       match:
@@ -2212,6 +2280,9 @@ rules:
     versions: '>=1.25.0'
     proves: The disk below the data path refused a write or read of the RAFT log.
     proves-not: 'Why: see the error; that entries are lost.'
+    check: >-
+      Check that the data volume has free space and can be written: `docker compose -f {compose-file} exec {service}
+      df -h`.
     source: weaviate/weaviate hashicorp/raft raft.go v1.7.2
     examples:
       match:
@@ -2327,6 +2398,9 @@ rules:
     versions: '>=1.25.0'
     proves: The asking node holds a RAFT configuration that this cluster does not share, or was removed from it.
     proves-not: Which node it is, beyond its address.
+    check: >-
+      Run `logtriage cluster` to see whether all nodes have the same leader and members. Keep the data of every node
+      until you know.
     source: hashicorp/raft raft.go v1.7.2, through weaviate/weaviate cluster/log/logger.go @v1.32.0
     examples:
       match:
@@ -2373,6 +2447,7 @@ rules:
     proves-not: That the voter is down; it may be unreachable from here only.
     also:
       - weaviate/raft/peer-not-in-gossip
+    check: See with `docker ps --all` whether the peer in the line runs. If it does, read its log at the same time.
     source: hashicorp/raft raft.go v1.7.2, through weaviate/weaviate cluster/log/logger.go @v1.32.0
     examples:
       match:
@@ -2389,6 +2464,7 @@ rules:
     proves-not: Why they are unavailable.
     also:
       - weaviate/raft/leader-not-found
+    check: Check that the named member runs, and still has the CLUSTER_HOSTNAME under which it joined.
     source: weaviate/weaviate cluster/store.go @v1.32.0; recording quorum-lost@1.32.5
     examples:
       match:

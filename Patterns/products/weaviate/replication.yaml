@@ -26,6 +26,9 @@ rules:
     versions: '>=1.36.0'
     proves: One comparison was lost; the next one runs as planned.
     proves-not: That the replicas differ.
+    check: >-
+      If the line comes again, look for it in the release notes of newer patch versions, or report it to Weaviate with
+      its stack trace.
     source: weaviate/weaviate adapters/repos/db/async_replication_scheduler.go @v1.39.0
     examples:
       match:
@@ -64,6 +67,7 @@ rules:
     proves-not: 'That the whole request failed: other replicas may have been enough.'
     also:
       - weaviate/api/vector-length
+    check: Read the reason in the line, and the node's log at the same time.
     source: weaviate/weaviate usecases/replica/errors/errors.go; recording disk-full@1.32.5
     examples:
       match:
@@ -77,6 +81,7 @@ rules:
     match: 'failed to check consistency of search results: {reason:rest}'
     proves: A search at a higher consistency level could not ask another replica.
     proves-not: That the results are wrong.
+    check: Run `logtriage cluster` to see which replicas do not answer. Repeat the request when they do.
     source: weaviate/weaviate adapters/repos/db/index.go
     examples:
       match:
@@ -93,6 +98,7 @@ rules:
     proves-not: 'Why: the lines of the same moment name the peer.'
     also:
       - weaviate/api/request-failed
+    check: Run `logtriage cluster` to see which replicas do not answer. Repeat the request when they do.
     source: weaviate/weaviate usecases/replica/errors/errors.go
     examples:
       match:
@@ -126,6 +132,7 @@ rules:
       - 'async replication: target returned a digest not present'
     proves: Single objects were left out of a comparison.
     proves-not: That they are lost.
+    check: Run `logtriage cluster` to compare the shards and object counts of the nodes.
     source: weaviate/weaviate adapters/repos/db/shard_async_replication.go @v1.39.0
     examples:
       match:
@@ -195,6 +202,7 @@ rules:
     proves-not: A fault of the server.
     also:
       - weaviate/api/request-failed
+    fix: Copy replicas of the collection's shards to other nodes first, then raise the factor.
     source: weaviate/weaviate usecases/schema/class.go @v1.35.0
     examples:
       match:
@@ -208,6 +216,7 @@ rules:
     match: 'inconsistent replication factors across shards'
     proves: The placement of the collection is not even.
     proves-not: That data is lost.
+    check: Run `logtriage cluster` to compare the shards and object counts of the nodes.
     source: weaviate/weaviate usecases/sharding/state.go @v1.32.5
     examples:
       match:
@@ -263,6 +272,7 @@ rules:
     proves-not: That the replicas differ.
     also:
       - weaviate/replication/peer-timeout
+    check: The work is tried again by itself. If the line keeps coming, resolve the reason that it gives.
     source: weaviate/weaviate adapters/repos/db/shard_async_replication.go @v1.32.5
     examples:
       match:
@@ -319,6 +329,7 @@ rules:
     match: 'hashtree initialization attempt {attempt:int} failure: {reason:rest}'
     proves: Asynchronous replication does not run for this shard.
     proves-not: That the replicas differ.
+    check: Run `logtriage cluster` to compare the shards and object counts of the nodes.
     source: weaviate/weaviate adapters/repos/db/shard_async_replication.go @v1.32.5
     examples:
       match:
@@ -384,6 +395,9 @@ rules:
     versions: '>=1.31.0'
     proves: No replica is moved from or to this node until it restarts.
     proves-not: That data is affected.
+    check: >-
+      Read the reason in the line. Replicas move again after a restart of this node; run `logtriage cluster` first to
+      see that the others are ready.
     source: weaviate/weaviate cluster/replication/shard_replication_engine.go @v1.32.5
     examples:
       match:
@@ -440,6 +454,9 @@ rules:
     proves-not: 'Why: see the error.'
     also:
       - weaviate/replication/movement-step-failed
+    check: >-
+      Read the reason in the line, and check that both nodes run and that the target has room. Keep the source replica
+      until a copy has finished.
     source: weaviate/weaviate cluster/replication/consumer.go @v1.32.5
     examples:
       match:
@@ -510,6 +527,9 @@ rules:
     services: [weaviate]
     proves: The copy was not finished; the source still holds the data.
     proves-not: 'Why: see the error.'
+    check: >-
+      Read the reason in the line, and check that both nodes run and that the target has room. Keep the source replica
+      until a copy has finished.
     source: weaviate/weaviate cluster/replication/consumer.go @v1.32.5
     examples:
       match:
@@ -528,6 +548,7 @@ rules:
     match: 'cannot reach enough replicas'
     proves: Fewer replicas confirmed the write than its consistency level asks for, and the write failed.
     proves-not: 'Why: the lines of the same moment name the peer.'
+    check: Run `logtriage cluster` to see which replicas do not answer. Repeat the request when they do.
     source: weaviate/weaviate usecases/replica/errors/errors.go; recording disk-threshold-crossed@1.32.5
     examples:
       match:
@@ -553,6 +574,7 @@ rules:
     proves-not: Whether the node is unavailable or was renamed.
     also:
       - weaviate/api/request-failed
+    check: Check that the named member runs, and still has the CLUSTER_HOSTNAME under which it joined.
     source: weaviate/weaviate usecases/replica/resolver.go @v1.30.0, usecases/sharding/remote_index.go
     examples:
       match:
@@ -583,6 +605,7 @@ rules:
     proves-not: Why it ended.
     also:
       - weaviate/replication/peer-error
+    check: See with `docker ps --all` whether the peer in the line runs. If it does, read its log at the same time.
     source: weaviate/weaviate recording oom-killed@1.32.5
     examples:
       match:
@@ -608,6 +631,7 @@ rules:
       - weaviate/replication/peer-connection-reset
       - weaviate/replication/precondition-failed
       - weaviate/shard/write-refused-read-only
+    check: See with `docker ps --all` whether the peer in the line runs. If it does, read its log at the same time.
     source: weaviate/weaviate usecases/replica/coordinator.go @v1.32.5; recording oom-killed@1.32.5
     examples:
       match:
@@ -627,6 +651,7 @@ rules:
     proves-not: A fault of the node.
     also:
       - weaviate/replication/peer-error
+    fix: When the maintenance is over, take the node out of MAINTENANCE_NODES.
     source: weaviate/weaviate adapters/handlers/rest/clusterapi/indices.go @v1.32.5
     examples:
       match:
@@ -644,6 +669,7 @@ rules:
     proves-not: Harm beyond this request.
     also:
       - weaviate/replication/hashbeat-failed
+    fix: Finish the upgrade, so that all nodes run the same version.
     source: weaviate/weaviate recording mixed-versions@1.39.0
     examples:
       match:
@@ -682,6 +708,7 @@ rules:
     also:
       - weaviate/api/peer-data-port-unreachable
       - weaviate/replication/peer-error
+    check: See with `docker ps --all` whether the peer in the line runs. If it does, read its log at the same time.
     source: weaviate/weaviate usecases/replica/coordinator.go @v1.32.5
     examples:
       match:
@@ -733,6 +760,9 @@ rules:
     proves-not: 'That it never gets it: a node that is just catching up refuses too.'
     also:
       - weaviate/replication/peer-error
+    check: >-
+      Read the reason in the line, and run `logtriage cluster` to see whether this node's schema differs from the
+      others.
     source: weaviate/weaviate adapters/repos/db/replication.go @v1.36.0; recording full-seed-with-app@1.39.0
     examples:
       match:
@@ -748,6 +778,7 @@ rules:
       - 'source object changed during repair'
     proves: A read met replicas that differ and could not make them equal.
     proves-not: That data is lost.
+    check: Run `logtriage cluster` to compare the shards and object counts of the nodes.
     source: weaviate/weaviate usecases/replica/errors/errors.go
     examples:
       match:
@@ -763,6 +794,7 @@ rules:
     versions: '>=1.33.16'
     proves: There are fewer nodes than the replication factor now.
     proves-not: That data is lost.
+    check: Run `logtriage cluster` to compare the shards and object counts of the nodes.
     source: weaviate/weaviate cluster/raft_cluster_endpoints.go @v1.36.0
     examples:
       match:
@@ -783,6 +815,9 @@ rules:
     proves-not: Why; a node that has just started empty shows it for a moment.
     also:
       - weaviate/replication/schema-version-wait
+    check: >-
+      Run `logtriage cluster` to see whether all nodes have the same leader and members. Keep the data of every node
+      until you know.
     source: recording abc-text-log-seed@1.27.27; debug level only
     examples:
       match:
@@ -821,6 +856,7 @@ rules:
       - 'full replicas search has less results than the count of replicas'
     proves: A replica did not answer a search.
     proves-not: That the result is wrong.
+    check: Run `logtriage cluster` to see which replicas do not answer. Repeat the request when they do.
     source: weaviate/weaviate usecases/sharding/remote_index.go
     examples:
       match:
@@ -836,6 +872,7 @@ rules:
     match: 'errors happened during full replicas search for shard ''{shard}'''
     proves: One replica did not answer; the result comes from others.
     proves-not: That it is wrong.
+    check: See with `docker ps --all` whether the peer in the line runs. If it does, read its log at the same time.
     source: weaviate/weaviate usecases/sharding/remote_index.go @v1.32.5
     examples:
       match:
@@ -853,6 +890,7 @@ rules:
       total: '^{total:int}$'
     proves: Only a part of the replicas prepared the write, fewer than its consistency level asks for.
     proves-not: 'Why: the lines of the same moment name the peer.'
+    check: Run `logtriage cluster` to see which replicas do not answer. Repeat the request when they do.
     source: weaviate/weaviate usecases/replica/coordinator.go @v1.32.5
     examples:
       match:
@@ -866,6 +904,7 @@ rules:
     match: 'get write replicas location'
     proves: The node could not tell where the replicas are for this write.
     proves-not: 'That data is lost: a write without tenant causes it too.'
+    check: Run `logtriage cluster` to see whether there is a leader, and which nodes do not answer.
     source: weaviate/weaviate adapters/repos/db/index.go @v1.36.0
     examples:
       match:

@@ -10,6 +10,9 @@ rules:
     also:
       - weaviate/shard/load-failed
       - weaviate/shard/load-refused
+    check: >-
+      Compare the node's memory use with its limit in `docker stats --no-stream`. If it has room, raise
+      vm.max_map_count on the host.
     source: Linux, in errors of Weaviate
     examples:
       match:
@@ -32,6 +35,7 @@ rules:
     services: [weaviate]
     proves: The Go runtime ended the process.
     proves-not: 'Whose fault it is: bugs, damaged files, disk errors and memory limits look alike.'
+    check: Read the first lines of the panic. Copy the data folder before you try a newer patch version.
     source: Go runtime
     examples:
       match:
@@ -48,6 +52,9 @@ rules:
     services: [weaviate]
     proves: One request got no answer; the process continued.
     proves-not: 'Whose fault it is: a request of another version can cause it.'
+    check: >-
+      If the line comes again, look for it in the release notes of newer patch versions, or report it to Weaviate with
+      its stack trace.
     source: weaviate/weaviate Go net/http; recording mixed-versions@1.39.0
     examples:
       match:
@@ -62,6 +69,9 @@ rules:
     services: [weaviate]
     proves: One maintenance step was lost; the next one runs as planned.
     proves-not: Whose fault it is.
+    check: >-
+      If the line comes again, look for it in the release notes of newer patch versions, or report it to Weaviate with
+      its stack trace.
     source: weaviate/weaviate entities/cyclemanager/cyclecallbackgroup.go
     examples:
       match:
@@ -78,6 +88,7 @@ rules:
     proves-not: What the value should be.
     also:
       - weaviate/runtime/fatal-error
+    fix: Write GOMEMLIMIT as a whole number with a unit such as MiB or GiB, for example 4GiB.
     source: Go runtime
     examples:
       match:

@@ -78,6 +78,7 @@ rules:
     match: 'flush halted due to shard READONLY status'
     proves: The shard is read-only, and its memory tables are not written.
     proves-not: 'That data is lost: the log holds it.'
+    check: Run `logtriage cluster` to see which shards are still read-only, and look in the log for the reason.
     source: weaviate/weaviate adapters/repos/db/lsmkv/bucket.go
     examples:
       match:
@@ -96,6 +97,9 @@ rules:
     proves-not: 'Whose fault it is: damaged files are the usual reason.'
     also:
       - weaviate/runtime/panic
+    check: >-
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
+      before you change any file in it.
     source: weaviate/weaviate adapters/repos/db/shard_init.go @v1.32.5
     examples:
       match:
@@ -130,6 +134,9 @@ rules:
       - 'initializing shard "{shard}" of index "{folder}"'
     proves: At least one shard of this node stays closed.
     proves-not: Which one, beyond the text.
+    check: >-
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
+      before you change any file in it.
     source: weaviate/weaviate adapters/repos/db/migrator.go @v1.32.5
     examples:
       match:
@@ -216,6 +223,7 @@ rules:
     proves-not: Whether it is late or lost.
     also:
       - weaviate/replication/peer-error
+    check: Run `logtriage cluster` to compare the shards and object counts of the nodes.
     source: weaviate/weaviate adapters/repos/db/index.go @v1.36.0
     examples:
       match:
@@ -329,6 +337,7 @@ rules:
     also:
       - weaviate/shard/read-only
       - weaviate/shard/status-changed
+    fix: Free space on the disk or enlarge it. At DISK_USE_READONLY_PERCENTAGE, the shards reject writes.
     source: recording disk-threshold-crossed@1.32.5
     examples:
       match:
@@ -373,6 +382,7 @@ rules:
     also:
       - weaviate/shard/read-only
       - weaviate/shard/status-changed
+    fix: Give the node more memory, and raise GOMEMLIMIT with it.
     source: weaviate/weaviate adapters/repos/db/resource_use.go @v1.32.5
     examples:
       match:
@@ -444,6 +454,9 @@ rules:
     also:
       - weaviate/storage/segment-corrupt
       - weaviate/storage/segment-of-shard
+    check: >-
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
+      before you change any file in it.
     source: weaviate/weaviate cluster/schema @v1.39.0; recording segment-corrupt@1.39.0
     examples:
       match:
@@ -478,6 +491,7 @@ rules:
       - 'shutdown failed; live shard restored'
     proves: The shard is not usable, or still open, until the node restarts.
     proves-not: That data is lost.
+    check: Read the reason in the line. If the stop ran out of time, raise stop_grace_period.
     source: weaviate/weaviate adapters/repos/db/shard_shutdown.go @v1.39.0
     examples:
       match:
@@ -494,6 +508,9 @@ rules:
       - 'failed to set to READY'
     proves: The shard keeps its former status, which may be READONLY.
     proves-not: Which status it has.
+    check: >-
+      Check that the data volume has free space and can be written: `docker compose -f {compose-file} exec {service}
+      df -h`.
     source: weaviate/weaviate adapters/repos/db/shard_status.go @v1.36.0
     examples:
       match:
@@ -533,6 +550,7 @@ rules:
     services: [weaviate]
     proves: Closing a shard failed; its next start reads its logs.
     proves-not: That data is lost.
+    check: Read the reason in the line. If the stop ran out of time, raise stop_grace_period.
     source: weaviate/weaviate adapters/repos/db/shard.go @v1.39.0
     examples:
       match:

@@ -14,6 +14,8 @@ rules:
     also:
       - weaviate/disk/read-only-file-system
       - weaviate/startup/data-path-not-writable
+    check: >-
+      Read the reason in the line. Check the AUTHENTICATION_APIKEY_ variables, and that the data path can be written.
     source: weaviate/weaviate adapters/handlers/rest/configure_server.go; recording two-faults-port-and-volume@1.32.5
     examples:
       match:
@@ -47,6 +49,7 @@ rules:
     proves-not: Which of the two values is the wrong one.
     also:
       - weaviate/startup/config-invalid
+    fix: List all voters in RAFT_JOIN, and set RAFT_BOOTSTRAP_EXPECT to their number.
     source: weaviate/weaviate usecases/config/config_handler.go @v1.27.0; recorded at 1.32.5
     examples:
       match:
@@ -158,6 +161,7 @@ rules:
     services: [weaviate]
     proves: A change of the settings at run time was not applied.
     proves-not: That the node stops.
+    fix: Correct the setting that the error names.
     source: weaviate/weaviate usecases/config/runtimeconfig.go @v1.39.0
     examples:
       match:
@@ -178,6 +182,7 @@ rules:
     proves-not: What the value should be.
     also:
       - weaviate/startup/config-invalid
+    fix: Give {variable} a value of the form that the error names.
     source: recording bad-env-value@1.32.5
     examples:
       match:
@@ -320,6 +325,9 @@ rules:
       action: '^cluster_api'
     proves: Peers cannot reach the data port of this node.
     proves-not: 'Why: see the error.'
+    check: >-
+      Read the reason in the line. Check that no two CLUSTER_ or RAFT_ ports of this node are the same, and that its
+      address belongs to the container.
     source: weaviate/weaviate adapters/handlers/rest/clusterapi/serve.go @v1.32.5
     examples:
       match:
@@ -344,6 +352,9 @@ rules:
     services: [weaviate]
     proves: The process exited while it opened its data.
     proves-not: 'Why: see the error.'
+    check: >-
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
+      before you change any file in it.
     source: weaviate/weaviate adapters/handlers/rest/configure_api.go
     examples:
       match:
@@ -559,6 +570,7 @@ rules:
     services: [weaviate]
     proves: The process exited while it set up a side service.
     proves-not: That data is affected.
+    check: Read the reason in the line, and check the node's PROMETHEUS_MONITORING_ variables.
     source: weaviate/weaviate adapters/handlers/rest/configure_api.go @v1.32.5
     examples:
       match:
@@ -735,6 +747,7 @@ rules:
     proves-not: 'Why: the last lines before each start tell.'
     also:
       - weaviate/startup/feature-flags-off
+    check: Read the last lines before each start. `docker ps --all` shows the exit status.
     source: weaviate/weaviate recordings bad-env-value@1.32.5, raft-store-corrupt@1.32.5
     examples:
       match:
@@ -765,6 +778,7 @@ rules:
     versions: '>=1.30.0'
     proves: The file of the runtime overrides is missing or wrong; the former values stay.
     proves-not: 'That the node stops: only some versions do.'
+    fix: Correct the file of the runtime overrides (RUNTIME_OVERRIDES_PATH) as the error says.
     source: weaviate/weaviate usecases/config/runtime/manager.go @v1.39.0
     examples:
       match:
@@ -784,6 +798,9 @@ rules:
       - 'tx does not tolerate node failures'
     proves: A node did not confirm a schema change (versions before RAFT need all of them).
     proves-not: Which node, beyond the text.
+    check: >-
+      Check that all nodes run, and compare their collections with `logtriage cluster`. Copy each node's data folder
+      before you repair a difference.
     source: weaviate/weaviate usecases/schema/add.go, usecases/cluster/transactions_write.go @v1.24.26
     examples:
       match:
@@ -815,6 +832,9 @@ rules:
     identifies: true
     proves: The schemas differ and the setting hides it (versions before RAFT).
     proves-not: How they differ.
+    check: >-
+      Check that all nodes run, and compare their collections with `logtriage cluster`. Copy each node's data folder
+      before you repair a difference.
     source: weaviate/weaviate usecases/schema/startup_cluster_sync.go @v1.24.0
     examples:
       match:
@@ -833,6 +853,9 @@ rules:
     proves-not: Which of them is right.
     also:
       - weaviate/startup/schema-manager-failed
+    check: >-
+      Check that all nodes run, and compare their collections with `logtriage cluster`. Copy each node's data folder
+      before you repair a difference.
     source: weaviate/weaviate usecases/schema/startup_cluster_sync.go @v1.24.0
     examples:
       match:
@@ -888,6 +911,9 @@ rules:
     identifies: true
     proves: The process exited because the schema could not be compared with that of its peers.
     proves-not: 'That the schemas differ: a peer that was not serving yet causes it too.'
+    check: >-
+      Check that all nodes run, and compare their collections with `logtriage cluster`. Copy each node's data folder
+      before you repair a difference.
     source: weaviate/weaviate usecases/schema/startup_cluster_sync.go @v1.24.0
     examples:
       match:
@@ -917,6 +943,9 @@ rules:
     proves-not: 'Why: see the error.'
     also:
       - weaviate/startup/schema-repo-locked
+    check: >-
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
+      before you change any file in it.
     source: weaviate/weaviate adapters/handlers/rest/configure_api.go @v1.30.0
     examples:
       match:
@@ -960,6 +989,9 @@ rules:
     proves-not: That the objects are damaged.
     also:
       - weaviate/startup/schema-repo-failed
+    check: >-
+      Stop the node and copy its data folder before you change anything. Then check whether a newer version has run on
+      this data, and whether the disk was full.
     source: weaviate/weaviate adapters/repos/schema/store.go @v1.27.0
     examples:
       match:
@@ -1070,6 +1102,7 @@ rules:
       action: '^shutdown'
     proves: Something took too long or failed while the node stopped, so the next start recovers from the logs.
     proves-not: That data is lost.
+    check: Read the reason in the line. If the stop ran out of time, raise stop_grace_period.
     source: weaviate/weaviate adapters/handlers/rest/configure_api.go @v1.32.5
     examples:
       match:
@@ -1210,6 +1243,7 @@ rules:
     match: 'failed to initialize OpenTelemetry'
     proves: No traces are sent; the node continues.
     proves-not: That requests fail.
+    check: Read the reason in the line, and check the address of the OpenTelemetry collector.
     source: weaviate/weaviate adapters/handlers/rest/configure_api.go @v1.39.0
     examples:
       match:

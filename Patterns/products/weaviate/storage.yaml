@@ -10,6 +10,9 @@ rules:
     proves-not: 'Why: see the error.'
     also:
       - weaviate/shard/load-failed
+    check: >-
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
+      before you change any file in it.
     source: weaviate/weaviate adapters/repos/db/lsmkv/store.go @v1.32.5
     examples:
       match:
@@ -25,6 +28,7 @@ rules:
       level: 'error'
     proves: Searches read vectors from disk at first.
     proves-not: That results are wrong.
+    check: Read the reason in the line, and check that a search finds an object that you know.
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/startup.go @v1.32.5
     examples:
       match:
@@ -66,6 +70,9 @@ rules:
         - '^lsm_'
     proves: Old data of a store is not removed.
     proves-not: That live data is affected.
+    check: >-
+      Check that the data volume has free space and can be written: `docker compose -f {compose-file} exec {service}
+      df -h`.
     source: weaviate/weaviate adapters/repos/db/lsmkv/segment_group.go @v1.36.0
     examples:
       match:
@@ -124,6 +131,9 @@ rules:
     proves-not: That vectors are lost.
     also:
       - weaviate/runtime/too-many-files
+    check: >-
+      Check that the data volume has free space and can be written: `docker compose -f {compose-file} exec {service}
+      df -h`.
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/commit_logger.go
     examples:
       match:
@@ -138,6 +148,9 @@ rules:
     match: 'hnsw commit log switch failed'
     proves: A new log file could not be created.
     proves-not: 'Why: see the error.'
+    check: >-
+      Check that the data volume has free space and can be written: `docker compose -f {compose-file} exec {service}
+      df -h`.
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/commit_logger.go @v1.32.5
     examples:
       match:
@@ -154,6 +167,7 @@ rules:
     versions: '>=1.39.0'
     proves: The end of this log could not be read, and some vectors may not be found.
     proves-not: That the objects are lost.
+    check: Run `logtriage cluster verify` to see whether vector searches still find the stored objects.
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/compact/loader.go @v1.39.0
     examples:
       match:
@@ -192,6 +206,9 @@ rules:
     services: [weaviate]
     proves: Files of this bucket are not merged; disk usage and search time grow.
     proves-not: That data is lost.
+    check: >-
+      Check that the data volume has free space and can be written: `docker compose -f {compose-file} exec {service}
+      df -h`.
     source: weaviate/weaviate adapters/repos/db/lsmkv/segment_group.go
     examples:
       match:
@@ -205,6 +222,7 @@ rules:
     match: 'skipping compressed vector with unexpected length'
     proves: The vector was left out of the cache.
     proves-not: That the object is lost.
+    check: Read the reason in the line, and check that a search finds an object that you know.
     source: weaviate/weaviate adapters/repos/db/vector/compressionhelpers/parallel_iterator.go @v1.32.5
     examples:
       match:
@@ -218,6 +236,7 @@ rules:
     match: 'vector compression failed'
     proves: The collection stays uncompressed.
     proves-not: That vectors are lost.
+    check: Read the reason in the line, and start the operation again once it is resolved.
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/config_update.go @v1.34.0
     examples:
       match:
@@ -231,6 +250,9 @@ rules:
     match: 'failed to delete file already marked for deletion'
     proves: Disk space is not given back.
     proves-not: That data is lost.
+    check: >-
+      Check that the data volume has free space and can be written: `docker compose -f {compose-file} exec {service}
+      df -h`.
     source: weaviate/weaviate adapters/repos/db/lsmkv/segment_group.go @v1.32.5
     examples:
       match:
@@ -247,6 +269,7 @@ rules:
       - 'could not create quantizer'
     proves: Searches may be slow or incomplete in this index.
     proves-not: That objects are lost.
+    check: Read the reason in the line, and check that a search finds an object that you know.
     source: weaviate/weaviate adapters/repos/db/vector/flat/metadata.go @v1.36.0
     examples:
       match:
@@ -262,6 +285,9 @@ rules:
     match: 'flush and switch failed'
     proves: Newly written data is in memory and in the log only.
     proves-not: That data is lost already.
+    check: >-
+      Check that the data volume has free space and can be written: `docker compose -f {compose-file} exec {service}
+      df -h`.
     source: weaviate/weaviate adapters/repos/db/lsmkv/bucket.go
     examples:
       match:
@@ -290,6 +316,7 @@ rules:
     versions: '>=1.35.0'
     proves: The logged number of objects are stored, but vector searches do not find them.
     proves-not: Which objects they are.
+    check: Run `logtriage cluster verify` to see whether vector searches still find the stored objects.
     source: weaviate/weaviate adapters/repos/db/queue/worker.go @v1.35.0
     examples:
       match:
@@ -308,6 +335,7 @@ rules:
     proves-not: That vectors are lost.
     also:
       - weaviate/shard/write-refused-read-only
+    check: The work is tried again by itself. If the line keeps coming, resolve the reason that it gives.
     source: weaviate/weaviate adapters/repos/db/queue/worker.go @v1.39.0
     examples:
       match:
@@ -325,6 +353,7 @@ rules:
       - 'chunk is truncated or corrupt, quarantined it'
     proves: Some vectors were stored and never indexed.
     proves-not: Which ones.
+    check: Run `logtriage cluster verify` to see whether vector searches still find the stored objects.
     source: weaviate/weaviate adapters/repos/db/queue/queue.go @v1.32.5
     examples:
       match:
@@ -347,6 +376,9 @@ rules:
     services: [weaviate]
     proves: Some vectors may be indexed late or not at all.
     proves-not: That objects are lost.
+    check: >-
+      Check that the data volume has free space and can be written: `docker compose -f {compose-file} exec {service}
+      df -h`.
     source: weaviate/weaviate adapters/repos/db/queue/queue.go @v1.39.0
     examples:
       match:
@@ -370,6 +402,7 @@ rules:
     versions: '>=1.38.0'
     proves: Vectors of this part were stored and never indexed.
     proves-not: Which ones.
+    check: Run `logtriage cluster verify` to see whether vector searches still find the stored objects.
     source: weaviate/weaviate adapters/repos/db/queue/queue.go @v1.39.0
     examples:
       match:
@@ -409,6 +442,7 @@ rules:
       - 'Recovered from panic in CreateDiskTerm'
     proves: Single entries of the inverted index are damaged or of another version.
     proves-not: That objects are lost.
+    check: Read the reason in the line, and check that a search finds an object that you know.
     source: weaviate/weaviate adapters/repos/db/inverted/bm25_searcher.go
     examples:
       match:
@@ -483,6 +517,7 @@ rules:
       - 'could not analyze object'
     proves: The weights of keyword searches may be off.
     proves-not: That objects are lost.
+    check: Read the reason in the line, and check that a search finds an object that you know.
     source: weaviate/weaviate adapters/repos/db/migrator.go
     examples:
       match:
@@ -520,6 +555,7 @@ rules:
     services: [weaviate]
     proves: The index stays in its former form.
     proves-not: That objects are lost.
+    check: Read the reason in the line, and start the operation again once it is resolved.
     source: weaviate/weaviate adapters/repos/db/migrator.go
     examples:
       match:
@@ -549,6 +585,7 @@ rules:
     versions: '>=1.36.0'
     proves: A step of rebuilding an index was skipped or failed, and is retried.
     proves-not: That objects are lost.
+    check: The work is tried again by itself. If the line keeps coming, resolve the reason that it gives.
     source: weaviate/weaviate adapters/repos/db/reindex_provider.go @v1.39.0
     examples:
       match:
@@ -585,6 +622,7 @@ rules:
       - 'could not compute score for docID'
     proves: A vector was not found while a search ran.
     proves-not: That objects are lost.
+    check: Read the reason in the line, and check that a search finds an object that you know.
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/search.go
     examples:
       match:
@@ -678,6 +716,9 @@ rules:
       - 'snapshot can not be read, cleanup'
     proves: The index is read from its log instead; the start is slow.
     proves-not: That vectors are lost.
+    check: >-
+      Let the start finish, which takes longer this time. If the line comes at each start, check that the node gets
+      enough time to stop.
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/commit_logger_snapshot.go @v1.32.5
     examples:
       match:
@@ -695,6 +736,7 @@ rules:
     versions: '>=1.39.0'
     proves: Searches do not find the logged number of vectors.
     proves-not: That the objects are lost.
+    check: Run `logtriage cluster verify` to see whether vector searches still find the stored objects.
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/compact/snapshot_reader.go @v1.39.0
     examples:
       match:
@@ -722,6 +764,9 @@ rules:
     versions: '>=1.39.0'
     proves: 'The shard does not load: versions were skipped at an upgrade.'
     proves-not: That the data is damaged.
+    check: >-
+      Stop the node and copy its data folder before you change anything. Then look up in Weaviate's migration guide
+      which versions must run on the data before this one.
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/compact/migrator.go @v1.39.0
     examples:
       match:
@@ -737,6 +782,9 @@ rules:
       - 'tombstone cleanup errord'
     proves: Deleted vectors stay in the index; memory grows.
     proves-not: That live data is affected.
+    check: >-
+      If the line comes again, look for it in the release notes of newer patch versions, or report it to Weaviate with
+      its stack trace.
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/delete.go
     examples:
       match:
@@ -790,6 +838,7 @@ rules:
       - 'skipping node with missing doc mapping'
     proves: Single entries of the index were skipped.
     proves-not: That objects are lost.
+    check: Read the reason in the line, and check that a search finds an object that you know.
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/deserializer.go @v1.32.5
     examples:
       match:
@@ -810,6 +859,9 @@ rules:
       - 'failed to upgrade vector index'
     proves: The last changes of the vector index may be missing after a restart.
     proves-not: That objects are lost.
+    check: >-
+      Check that the data volume has free space and can be written: `docker compose -f {compose-file} exec {service}
+      df -h`.
     source: weaviate/weaviate adapters/repos/db/vector_index_queue.go @v1.32.5
     examples:
       match:
@@ -995,6 +1047,9 @@ rules:
     match: 'resurrecting a zombie object'
     proves: A write and a delete happened at the same time; the object was written again.
     proves-not: That this was unwanted.
+    check: >-
+      Check whether clients update and delete the same object at the same time, and whether that object should still
+      exist.
     source: weaviate/weaviate adapters/repos/db/shard_write_merge.go @v1.32.5
     examples:
       match:

@@ -61,6 +61,7 @@ rules:
     proves-not: Whether the credentials or the endpoint are at fault.
     also:
       - weaviate/module/init-failed
+    check: Check OFFLOAD_S3_BUCKET, the endpoint and the credentials of the offload module.
     source: weaviate/weaviate modules/offload-s3/module.go @v1.32.5
     examples:
       match:
@@ -85,6 +86,7 @@ rules:
     versions: '>=1.26.0'
     proves: Moving the data of this tenant failed; it stays in its intermediate state.
     proves-not: That data is lost.
+    check: Check OFFLOAD_S3_BUCKET, the endpoint and the credentials of the offload module.
     source: weaviate/weaviate adapters/repos/db/migrator_shard_status_ops.go @v1.32.5
     examples:
       match:
@@ -140,6 +142,7 @@ rules:
     services: [weaviate]
     proves: A change of tenants was not done on this node.
     proves-not: That data is lost.
+    check: Read the reason in the line, and start the operation again once it is resolved.
     source: weaviate/weaviate usecases/schema/executor.go
     examples:
       match:

@@ -68,7 +68,7 @@ struct DiagnosisWriter {
   private func entries(_ chosen: [Candidate], of choice: CauseChoice) -> [DiagnosedCause] {
     let lookup = RuleAdviceLookup(library: library, base: base, choice: choice)
     var seen: Set<String?> = []
-    return chosen.map { candidate in
+    let explained: [DiagnosedCause] = chosen.map { candidate in
       var cause = candidate.cause
       if seen.insert(cause.incident).inserted, candidate.text != nil,
         let line = cause.incident.flatMap({ base.decisive[$0] })
@@ -80,7 +80,7 @@ struct DiagnosisWriter {
         }
       }
       let rule = lookup.rule(for: candidate)
-      if let rule, rule.unidentifiedProduct == nil, library.cause(cause.id)?.isGeneral == true {
+      if let rule, !rule.isHint, library.cause(cause.id)?.isGeneral == true {
         if candidate.isOfFile { cause.title = rule.title ?? cause.title }
         if !rule.meaning.isEmpty { cause.explanation = rule.meaning }
       }
@@ -88,6 +88,8 @@ struct DiagnosisWriter {
         score: cause, repair: candidate.repair, isServiceCertain: candidate.isServiceCertain,
         rule: rule)
     }
+    let roots = matches.compactMap(\.scope.incident?.root)
+    return explained + roots.filter { root in !seen.contains(root) }.compactMap(lookup.lead)
   }
 
   /// The candidates in the order of their incidents, the accepted ones first.

@@ -1,4 +1,3 @@
-import BuiltInPatterns
 import Diagnosis
 import Findings
 import Health
@@ -50,11 +49,10 @@ struct AdviceChoice {
     guard let written = remedyOfRule(replacing: own) ?? own else { return .undecided(nil) }
     var result = edited(written)
     guard let comparison, result.remedy.beginsWithProse else { return .remedy(result) }
-    let isRuleOfProduct = cause.rule != nil && cause.rule?.unidentifiedProduct == nil
     switch (comparison.outcome, comparison.loggedAdvice) {
     case (.instruction(let sentence)?, _):
       result.remedy.replaceFirstStep(by: sentence)
-    case (.undecided(let check?)?, _) where isRuleOfProduct && !comparison.hasSettings:
+    case (.undecided(let check?)?, _) where cause.rule?.isHint == false && !comparison.hasSettings:
       // Missing files do not contradict a rule.
       result.remedy.addCheck(check)
     case (.undecided(let check?)?, _):
@@ -74,20 +72,14 @@ struct AdviceChoice {
     guard let rule = cause.rule else { return nil }
     if case .planned = cause.repair, own?.source == .stack { return nil }
     var remedy = own ?? Remedy(cause: cause.score.id, title: "")
-    let isHint = rule.unidentifiedProduct != nil || cause.score.confidence == .possible
-    remedy.source = isHint ? .hint(rule.source) : .rule(rule.source)
+    let isHint = rule.isHint || cause.score.confidence == .possible
+    remedy.source = isHint ? .hint(rule.source, guessesProduct: rule.isHint) : .rule(rule.source)
     // Data that is on no volume has to be saved before any fix leads to a new container.
     let backup = remedy.steps.drop { step in !step.operations.contains(where: \.savesData) }
     remedy.steps =
       steps(of: rule, isRunnable: !isHint && backup.isEmpty && !mayHideUntrustedRule) + backup
-    if case .corrected = cause.repair {
-      // The same build follows any correction.
-      if !isHint { remedy.steps += own?.steps.dropFirst() ?? [] }
-    } else if rule.unidentifiedProduct != nil, own?.source != .failureClass,
-      let general = own?.steps.first
-    {
-      remedy.steps[0].task += " Otherwise: " + general.task
-    }
+    // The same build follows any correction.
+    if case .corrected = cause.repair, !isHint { remedy.steps += own?.steps.dropFirst() ?? [] }
     if cause.score.failureClass == .moduleMissing, !isHint, remedy.steps[0].command == nil,
       case .words(let names) = scope["pulled-image"], let image = names.first
     {
@@ -115,10 +107,6 @@ struct AdviceChoice {
       step.isCheck = true
       step.kind = steps.isEmpty ? .manual : .optional
       steps.append(step)
-    }
-    if let product = rule.unidentifiedProduct {
-      let title = ImageCatalog.builtIn.products.first { known in known.name == product }?.title
-      steps[0].task = "If this message comes from \(title ?? product): \(steps[0].task)"
     }
     return steps
   }
@@ -165,7 +153,7 @@ extension Advice {
         case .stack: "steps that were computed for this stack"
         case .rule(let id): "the rule for this message in \(id)"
         case .cause: "the cause \(remedy.cause)"
-        case .hint(let id): "a hint from \(id), whose product or cause is not confirmed"
+        case .hint(let id, _): "a hint from \(id), whose product or cause is not confirmed"
         case .failureClass: "the class of the error, since no rule has a fix for this message"
         }
       return "  advice: \(source)"

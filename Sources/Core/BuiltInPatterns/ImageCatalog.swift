@@ -71,6 +71,11 @@ package struct ImageCatalog: Sendable {
     }
   }
 
+  /// What a report calls a product.
+  package func title(of name: String) -> String {
+    products.first { product in product.name == name }?.title ?? name
+  }
+
   /// Whether an image holds the product of this name.
   package func has(_ product: String, in image: String, atLeast wanted: Packaging) -> Bool {
     products(in: image, atLeast: wanted).contains { $0.name == product }

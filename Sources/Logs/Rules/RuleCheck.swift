@@ -1,4 +1,5 @@
 import Basics
+import Findings
 import Matching
 
 /// Checks the rules of a library against each other and against their own examples.
@@ -31,6 +32,31 @@ package struct RuleCheck: Sendable {
     problems += Self.examples(library)
     problems += library.index.messageRules.flatMap(Self.examplesOfMessage)
     self.problems = Set(problems).sorted()
+  }
+
+  /// The signatures that can head a report and would leave its reader without a step.
+  ///
+  /// `explained` are the ids of those that support a cause with a remedy or a check.
+  package static func signaturesWithoutAdvice(in library: RuleLibrary, explained: Set<String>)
+    -> [PatternProblem]
+  {
+    let open = library.signatures.filter { signature in
+      let canHeadReport = signature.severity >= .warning || signature.meaning != nil
+      return canHeadReport && !signature.hasAdvice && !explained.contains(signature.id)
+    }
+    return open.filter { signature in !isAdvisedByOtherRules(signature, library.index) }.map {
+      $0.problem("\($0.id) can head a report and has no advice; add a fix or a check")
+    }.sorted()
+  }
+
+  /// Whether each of its templates is covered by a rule without an id that has advice.
+  private static func isAdvisedByOtherRules(_ signature: Rule, _ index: RuleIndex) -> Bool {
+    signature.match.allSatisfy { template in
+      index.messageRules.contains { rule in
+        rule.hasAdvice && rule.file == signature.file
+          && rule.match.contains { own in own.text == template.text }
+      }
+    }
   }
 
   private static func duplicateTitles(_ library: RuleLibrary) -> [PatternProblem] {

@@ -41,6 +41,9 @@ def examples(file: pathlib.Path) -> Iterator[Example]:
     rules = root.get("rules", [root])
     nested_rules = [item for rule in rules for item in rule.get("match", []) if isinstance(item, dict)]
     for rule in rules + nested_rules:
+        # A signature that is no cause gives its advice only where nothing else has any.
+        if "severity" in rule and "meaning" not in rule:
+            continue
         advice = tuple(rule[key] for key in ("fix", "check") if key in rule)
         logs = rule.get("examples", {}).get("match", []) if advice else []
         for log in [logs] if isinstance(logs, str) else logs:

@@ -57,7 +57,7 @@ struct FailedBuildCause: CauseSource {
         "Build step \(failure.position) failed: \(failure.instruction.shortenedForHeadline)"
       ]
     }
-    candidate.rule = known.flatMap { known in RuleAdvice(known.advice) }
+    candidate.rule = known.flatMap { known in RuleAdvice(known.advice.after(failure.instruction)) }
     candidate.hasGeneralAdvice = known?.advice.isCatchAll == true
     if diagnosis.mismatch == nil, let meaning = known?.advice.rule.explanation {
       candidate.cause.facts.append(meaning)

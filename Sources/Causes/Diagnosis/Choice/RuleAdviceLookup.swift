@@ -13,14 +13,32 @@ struct RuleAdviceLookup {
     if let own = candidate.rule { return own }
     let isOfRule = library.cause(cause.id)?.isOfRule == true || cause.group == .failureClass
     if isOfRule, candidate.isOfFile {
-      return candidate.text?.findings(cause.supporting).firstResult(Self.advice)
-        ?? ofUnexplainedConnection(cause)
+      let findings = candidate.text?.findings(cause.supporting) ?? []
+      return findings.firstResult { RuleAdvice(values: $0.values, meaning: $0.proves) }
+        ?? advice(forLineOf: cause.incident)?.rule ?? ofUnexplainedConnection(cause)
     }
     guard isGeneral(candidate) else { return nil }
     let replaced = choice.passedOver.map(\.candidate).filter { other in
       other.cause.incident == cause.incident
     }
     return replaced.firstResult(\.rule) ?? ofDecisiveLine(behind: candidate)
+  }
+
+  /// The possible cause of an error that no other explains, if a signature has advice for it.
+  func lead(for root: String) -> DiagnosedCause? {
+    guard let (found, rule) = advice(forLineOf: root), found.family != "failure" else { return nil }
+    var cause = FoundCause(observed: found.id, found.title, service: root, confidence: .possible)
+    (cause.incident, cause.supporting) = (root, [found.id])
+    return DiagnosedCause(score: cause, repair: nil, rule: rule)
+  }
+
+  /// The advice for the decisive line of a service: that of its class's finding, else of a signature.
+  private func advice(forLineOf service: String?) -> (finding: Finding, rule: RuleAdvice)? {
+    guard let line = base.decisive[service ?? ""] else { return nil }
+    let own = base.findings.all.filter { $0.service == service && $0.quotes(line.evidence) }
+    return (own.filter { $0.family == "failure" } + own).firstResult { finding in
+      RuleAdvice(values: finding.values, meaning: finding.proves).map { rule in (finding, rule) }
+    }
   }
 
   /// Whether a cause covers many different messages, and nothing in the stack narrows it down.
@@ -42,23 +60,11 @@ struct RuleAdviceLookup {
   private func ofDecisiveLine(behind candidate: Candidate) -> RuleAdvice? {
     let cause = candidate.cause
     guard candidate.ground != .failedBuild, let service = cause.incident ?? cause.service,
-      let line = base.decisive[service], let failureClass = line.failureClass
+      let line = base.decisive[service], let failureClass = line.failureClass,
+      let rule = advice(forLineOf: service)?.rule, !rule.isUsualGuess
     else { return nil }
-    let quotesLine = candidate.complaints.flatMap(\.samples).contains { sample in
-      sample.location == line.evidence.location
-        || sample.text.contains(line.evidence.text.trimmingBlanks)
-    }
-    let isAboutLine = quotesLine || [failureClass, .programBug].contains(cause.failureClass)
-    guard isAboutLine else { return nil }
-    let finding = [FailureID.of(failureClass), FailureID.hint(of: failureClass)].firstResult { id in
-      base.findings.finding(id, about: .service(service))
-    }
-    guard let advice = finding.flatMap(Self.advice), !advice.isUsualGuess else { return nil }
-    return advice
-  }
-
-  private static func advice(of finding: Finding) -> RuleAdvice? {
-    RuleAdvice(values: finding.values, meaning: finding.proves)
+    let quotesLine = candidate.complaints.contains { finding in finding.quotes(line.evidence) }
+    return quotesLine || [failureClass, .programBug].contains(cause.failureClass) ? rule : nil
   }
 }
 
@@ -73,6 +79,10 @@ extension Candidate {
 }
 
 extension Finding {
+  fileprivate func quotes(_ line: Evidence) -> Bool {
+    samples.contains { $0.location == line.location || $0.text.contains(line.text.trimmingBlanks) }
+  }
+
   /// Whether it is a message with which Docker has refused to start a container.
   var isStartError: Bool { id.hasPrefix("container/start-") || id == "container/not-started" }
 }

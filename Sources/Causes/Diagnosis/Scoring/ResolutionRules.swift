@@ -51,9 +51,9 @@ package struct ResolutionRules {
   }
 
   private static func isLater(_ resolver: Finding, than finding: Finding) -> Bool {
-    guard let end = resolver.last, let last = finding.last else { return false }
-    if end != last { return end > last }
-    // Many logs have whole seconds only; then line numbers give the order.
+    guard let last = finding.last else { return false }
+    if let end = resolver.last, end != last { return end > last }
+    // Many logs have whole seconds only, and scripts write no time; then line numbers give the order.
     guard let one = resolver.samples.last, let other = finding.samples.last, let here = one.line,
       let there = other.line
     else { return false }

@@ -120,7 +120,7 @@ package struct Remedy: Equatable, Sendable {
     /// The file of the cause.
     case cause
     /// A rule that may not apply, since its product or its cause is not confirmed.
-    case hint(String)
+    case hint(String, guessesProduct: Bool)
     case failureClass
   }
 

@@ -6,8 +6,8 @@ package struct RuleAdvice: Equatable, Sendable {
   package let meaning: String
   package let fix: String?
   package let check: String?
-  /// The product that the rule belongs to, if nothing else shows that the service runs it.
-  package let unidentifiedProduct: String?
+  /// Whether it is the rule of a product, and nothing else shows that the service runs that.
+  package let isHint: Bool
   /// Whether the fix is the usual guess for its class, which the stack may rule out.
   package let isUsualGuess: Bool
 
@@ -19,7 +19,7 @@ package struct RuleAdvice: Equatable, Sendable {
     self.meaning = meaning
     source = values["rule-source"]?.first ?? ""
     title = values["rule-title"]?.first
-    unidentifiedProduct = values["rule-product"]?.first
+    isHint = values["rule-product"] != nil
     isUsualGuess = values["usual-fix"] != nil
   }
 }

@@ -219,12 +219,12 @@ struct RuleReader {
     if [!rule.about.isEmpty, rule.rate != nil, rule.sequence != nil].count(where: \.self) > 1 {
       report(node.line, "use only one of about, rate and sequence")
     }
-    if has(.meaning) || has(.fix) {
+    if has(.meaning) || has(.fix) && !(has(.title) && has(.severity)) {
       if !has(.meaning) { report(node.line, "meaning is missing") }
       if rule.title.isEmpty { rule.title = rule.meaning ?? "" }
       return rule.meaning != nil
     }
-    // Without a meaning it is only evidence for causes, and needs a title, a source and examples.
+    // Without a meaning it is no cause of its own, and needs a title, a source and examples.
     for key in [RuleKey.title, .severity, .source, .examples] where !has(key) {
       report(node.line, "\(key) is missing")
     }

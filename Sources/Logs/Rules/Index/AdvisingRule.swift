@@ -1,3 +1,5 @@
+import Basics
+import BuiltInPatterns
 import Matching
 
 /// The most specific rule that has advice for a line, with the values of that line filled in.
@@ -12,14 +14,19 @@ package struct AdvisingRule: Sendable {
     case program(products: Set<String>)
   }
 
-  package let rule: Rule
-  /// Whether it belongs to a product that nothing else has identified.
-  package let isHint: Bool
+  package private(set) var rule: Rule
+  /// The products that print the message, if nothing else shows which one runs; its own is first.
+  private let printers: [String]
   /// Whether it covers many reasons, as a template with `{cause}` does, so that others say more.
   package let isCatchAll: Bool
   /// Grows with the length of the matched message; comparable between lines.
   package let specificity: Int
 
+  /// Whether it belongs to a product that nothing else has identified.
+  package var isHint: Bool { !printers.isEmpty }
+
+  /// A message that has only these words points to no product.
+  private static let commonWords: Set<String> = Set(BuiltInPatterns.words("rules/common-words"))
   /// The letters beyond the words of any program by which a message points to one product.
   private static let minOwnLetters = 10
   /// A message of this length needs only one such word.
@@ -54,7 +61,7 @@ package struct AdvisingRule: Sendable {
   /// Takes the rule for a whole kind of errors, whose values are filled in already.
   package init(catchAll rule: Rule) {
     self.rule = rule
-    isHint = false
+    printers = []
     isCatchAll = true
     specificity = Weight.catchAll
   }
@@ -80,7 +87,11 @@ package struct AdvisingRule: Sendable {
       weight = Self.isSigned(line, by: product) ? Weight.anyProgram : Weight.hint
     }
     rule = hit.rule.filled(with: hit.match.values)
-    isHint = weight == Weight.hint
+    let relatives = hits.filter { other in
+      other.rule.role == .failure && !other.rule.product.isEmpty
+        && other.match.range == hit.match.range
+    }
+    printers = weight == Weight.hint ? ([product] + relatives.map(\.rule.product)).distinct() : []
     isCatchAll = hit.template.leavesReason
     specificity = hit.template.letterCount * (isCatchAll ? Weight.catchAll : weight)
   }
@@ -89,12 +100,24 @@ package struct AdvisingRule: Sendable {
     one.specificity < other.specificity
   }
 
+  /// The advice without the commands that a failed step has just run.
+  package func after(_ step: String) -> AdvisingRule {
+    var advice = self
+    advice.rule = rule.omittingCommands(of: step)
+    return advice
+  }
+
   /// The advice as the values of a finding.
   package var values: [String: [String]] {
     var values = rule.adviceValues
-    if isHint { values["rule-product"] = [rule.product] }
+    guard isHint else { return values }
+    values["rule-product"] = printers
+    let titles = printers.prefix(3).map { name in ImageCatalog.builtIn.title(of: name) }
+    let lead = titles.joined(separator: " or ") + " prints this message. "
+    let key = rule.fix == nil ? "rule-check" : "fix"
+    values[key] = values[key]?.map { advice in lead + advice }
     // Other programs log this message too, so its fix is only a guess.
-    if isHint, rule.isGeneral { values["usual-fix"] = ["yes"] }
+    if rule.isGeneral { values["usual-fix"] = ["yes"] }
     return values
   }
 
@@ -104,7 +127,9 @@ package struct AdvisingRule: Sendable {
   {
     let letters = hit.template.letterCount
     let isLongMessage = letters >= longMessageLetters
-    guard hit.isLong, isLongMessage || !hit.template.leavesReason else { return false }
+    guard hit.isLong, isLongMessage || !hit.template.leavesReason, hasOwnWord(hit.template) else {
+      return false
+    }
     let rivals = hits.filter { other in
       guard other.match.range.overlaps(hit.match.range) else { return false }
       let meansOtherThing = other.rule.role == .failure && other.rule.object != hit.rule.object
@@ -114,6 +139,15 @@ package struct AdvisingRule: Sendable {
       let isFixForAll = rival.rule.product.isEmpty && rival.rule.hasAdvice
       let lead = isFixForAll ? minLeadOverFix : isLongMessage ? wordLetters : minOwnLetters
       return letters - rival.template.letterCount >= lead
+    }
+  }
+
+  private static func hasOwnWord(_ template: Template) -> Bool {
+    template.literals.contains { literal in
+      let text = String(decoding: literal, as: UTF8.self).lowercased()
+      return text.split { character in !character.isLetter }.contains { word in
+        !commonWords.contains(String(word))
+      }
     }
   }
 
@@ -137,6 +171,15 @@ extension RuleIndex.MessageHit {
 }
 
 extension RuleIndex {
+  /// The only product whose ready line this is, if the line has its name.
+  package func productThatIsReady(in line: String) -> String? {
+    let products = messageHits(in: FoldedText(line)).filter { hit in
+      hit.rule.role == .ready && !hit.rule.product.isEmpty
+        && hit.template.text.lowercased().contains(hit.rule.product)
+    }.map(\.rule.product).distinct()
+    return products.count == 1 ? products[0] : nil
+  }
+
   /// The rule with advice for a line that is not part of a container's log.
   package func advisingRule(for line: String, writer: AdvisingRule.Writer) -> AdvisingRule? {
     AdvisingRule(among: messageHits(in: FoldedText(line)), in: line, writer: writer)

@@ -24,6 +24,21 @@ extension Rule {
     return rule
   }
 
+  /// The rule without the sentences of its fix whose command the failed step has just run.
+  func omittingCommands(of step: String) -> Rule {
+    let words = Set(step.split(whereSeparator: \.isWhitespace))
+    let kept = (fix ?? "").split(separator: ". ").filter { sentence in
+      let parts = sentence.split(separator: "`", omittingEmptySubsequences: false)
+      // A command of two words, such as `npm install`, may be meant for the user's own machine.
+      let commands = parts.indices.filter { index in index % 2 == 1 }
+        .map { index in parts[index].split(separator: " ") }.filter { command in command.count > 2 }
+      return commands.isEmpty || !commands.allSatisfy(words.isSuperset)
+    }
+    var rule = self
+    rule.fix = kept.isEmpty ? nil : kept.joined(separator: ". ")
+    return rule
+  }
+
   /// Its title; nil if it has none, or if a placeholder in it has no value.
   package var completeTitle: String? { title.isEmpty || title.contains("{") ? nil : title }
 
@@ -49,9 +64,9 @@ extension Rule {
     unless.contains { template in template.looseMatch(in: line) != nil }
   }
 
-  /// A finding of this signature with its meaning as the title, and its advice among the values.
+  /// A finding of this signature with its advice among the values, and any meaning as the title.
   func advising(_ finding: Finding) -> Finding {
-    guard meaning != nil else { return finding }
+    guard meaning != nil || hasAdvice else { return finding }
     // Of several values, none is known to be the one that the fix needs.
     let single = finding.values.filter { $0.value.count == 1 }.map { ($0.key, $0.value[0]) }
     let rule = filled(with: single.sorted { $0 < $1 })

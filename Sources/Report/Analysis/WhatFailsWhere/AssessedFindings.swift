@@ -51,6 +51,11 @@ struct AssessedFindings {
     addFailures(places)
     for incident in health.incidents { addLine(ofServerIn: incident) }
     addIgnoredSettings()
+    for (name, service) in health.services.sorted(by: { $0.key < $1.key })
+    where service.incident == nil {
+      let warning = timelines.logs[name]?.advisedWarning(statuses: service.symptoms.map(\.status))
+      if let warning { ignoredSettings.append(Risk(of: warning, warning.proves)) }
+    }
   }
 
   /// The findings that the diagnosis scores: all but background and ignored ones.

@@ -66,7 +66,7 @@ struct FixOutline {
 
   /// The word before the advice.
   var label: String {
-    if remedy.isHint { return "hint" }
+    if case .hint(_, guessesProduct: true) = remedy.source { return "hint" }
     return remedy.steps.first?.isCheck == true ? "check" : "fix"
   }
 

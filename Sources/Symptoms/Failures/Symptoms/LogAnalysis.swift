@@ -186,6 +186,7 @@ package struct LogAnalysis: Sendable {
     symptom.mayBeReason = line.candidate.level == .unknown && line.score >= LineRanking.minScore
     symptom.isOfRefusal = Self.isOfRefusal(symptom, in: activity, scans)
     symptom.isException = line.isException
+    symptom.hasAdvice = line.knownClass != nil && line.advice?.isCatchAll == false
     symptom.namesLoopback = ["localhost:", "127.0.0.1:"].contains {
       line.candidate.messageText.contains($0)
     }

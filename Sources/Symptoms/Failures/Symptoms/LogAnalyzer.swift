@@ -21,7 +21,8 @@ package struct LogAnalyzer: Sendable {
   }
 
   package func analysis(of service: LogAnalysis.Service, _ activity: Activity) -> LogAnalysis {
-    let products = library.productNames(ofService: service.name, images: service.images)
+    let named = library.productNames(ofService: service.name, images: service.images)
+    let products = named.isEmpty ? ProductBanner.products(in: activity, library) : named
     let classifier = LineClassifier(
       library: library, similarity: similarity, products: products, images: service.images)
     return LogAnalysis(service, activity, classifier)

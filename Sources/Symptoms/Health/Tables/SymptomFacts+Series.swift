@@ -4,6 +4,16 @@ import Findings
 extension SymptomFacts {
   var goesOn: Bool { cadence != nil && !hasStopped }
 
+  /// Whether a warning with a known fix has come again since the start, and may come next too.
+  var isRecurringKnownWarning: Bool {
+    guard level == .warning, symptom.hasAdvice, !symptom.isRoutine,
+      symptom.count(after: log.ready?.record ?? 0) > 1
+    else { return false }
+    guard cadence == nil else { return goesOn }
+    let areApart = symptom.last.seconds(since: symptom.first) ?? .infinity > HealthPolicy.sameEvent
+    return areApart && isNearEnd && secondsSince ?? 0 < HealthPolicy.freshTime
+  }
+
   /// Whether a series has been silent for longer than its own gaps explain.
   var hasStopped: Bool {
     guard let cadence else { return false }

@@ -141,6 +141,10 @@ enum SymptomTable {
     Row("only-other-work", .unconfirmed) { facts in !facts.goesOn && facts.hasOnlyOtherWorkSince },
     // Twenty refused connections, and since then only `memory usage 41 MB`.
     Row("only-other-lines", .unconfirmed, when: \.hasOnlyOtherLinesSince),
+    // `Forbidden (Origin checking failed …)` at each login, while the pages are served.
+    Row("known-warning-recurs", .unconfirmed) { facts in
+      facts.isRecurringKnownWarning && (facts.isOutweighed || !facts.isSeriousSeries)
+    },
     // `could not send anonymous usage statistics` every 6 s since the start, amid normal work.
     Row("outweighed-by-work", .background) { facts in facts.goesOn && facts.isOutweighed },
     // One error, and then a day of ordinary lines.

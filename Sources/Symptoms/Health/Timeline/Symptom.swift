@@ -74,6 +74,8 @@ package struct Symptom: Equatable, Sendable {
   package var mayBeReason = false
   /// A rule marks even a single occurrence as a fault.
   package var isKnownFault = false
+  /// A rule knows its message as a failure, and says what to do.
+  package var hasAdvice = false
   /// The present run logged it about a line that the user's files still have.
   package var rejectsSetting = false
   /// The user accepts it.

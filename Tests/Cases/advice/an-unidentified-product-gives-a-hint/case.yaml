@@ -4,11 +4,11 @@
     has: ['fix: Eject it', eject 7, 'check: Look into the drawer']
 - run: logtriage ./unknown.log --patterns ./rules
   output:
-    has: 'hint: If this message comes from till: Eject it'
+    has: 'hint: till prints this message. Eject it'
     lacks: 'fix:'
 - run: logtriage ./unknown.log --patterns ./rules --format markdown
   output:
-    has: [If this message comes from till, Look into the drawer]
+    has: [till prints this message, Look into the drawer]
 - run: logtriage ./unknown.log --patterns ./rules --json
   output:
     has: ['"hint": true', '"automatic": false']

@@ -1,7 +1,7 @@
 # A rule's advice needs neither project files nor a known reason at the end of its message.
 - run: logtriage ./distinctive.log --patterns ./rules
   output:
-    has: 'hint: If this message comes from till'
+    has: 'hint: till prints this message'
 - run: logtriage ./common.log --patterns ./rules
   output:
     lacks: 'drawer'

@@ -2,11 +2,16 @@ import Interpretation
 import BuiltInPatterns
 import Basics
 import Analysis
+import Diagnosis
+import Platform
 import Rules
 
 /// `logtriage patterns check`: validates rules and causes, and runs their examples.
 enum PatternsCheckCommand: Command {
   static let redactsItself = true
+
+  /// In a folder with a file of this name, missing advice is a problem; elsewhere it is a warning.
+  private static let strictMark: String = ".strict"
 
   static let syntax = CommandSyntax(
     "patterns", "check", operands: .paths("PATH", 0...1), options: [.patternFolders])
@@ -32,7 +37,14 @@ enum PatternsCheckCommand: Command {
     let base = root.map { PatternFolder($0) } ?? .builtIn
     let library = RuleLibrary([base] + added.map { PatternFolder($0) })
     let vocabulary = CauseVocabulary(library)
-    var all = RuleCheck(library).problems.map(\.description) + TriageKnowledge(library).problems
+    let knowledge = TriageKnowledge(library)
+    var all = RuleCheck(library).problems.map(\.description) + knowledge.problems
+    var warnings = missingAdvice(knowledge)
+    if root.map({ folder in FileSystem.kind(of: "\(folder)/\(strictMark)") == .file }) ?? true {
+      let isAdded = { (line: String) in added.contains(where: line.hasPrefix) }
+      all += warnings.filter { line in !isAdded(line) }
+      warnings = warnings.filter(isAdded)
+    }
     // A project's formats add to the built-in ones.
     let isWhole = root == nil || root?.lastPathPart == "Patterns" || library.index.formats.isEmpty
     all += (isWhole ? library : RuleLibrary([.builtIn, base])).index.formatProblems.map(
@@ -42,7 +54,9 @@ enum PatternsCheckCommand: Command {
       all += RuleLibrary([.builtIn, PatternFolder(root, isOfProject: true)]).problems
         .map(\.description)
     }
-    let problems = all.filter { root == path || $0.hasPrefix(path ?? "") }.distinct()
+    let isChecked = { (line: String) in root == path || line.hasPrefix(path ?? "") }
+    let problems = all.filter(isChecked).distinct()
+    let remarks = warnings.filter(isChecked).warningLines
     let lines = problems.map { "\($0)\n" }.joined()
     let products = Set(library.products.map(\.name)).count
     let counts =
@@ -51,8 +65,17 @@ enum PatternsCheckCommand: Command {
       + (products == 0 ? "" : ", \(products) products")
       + (library.index.messageRules.isEmpty
         ? "" : ", \(library.index.messageRules.count) other rules")
-    if problems.isEmpty { return ("\(counts), no problems\n", "", 0) }
-    return (lines, "\(counts), \(problems.count) problems\n", 1)
+    if problems.isEmpty { return ("\(counts), no problems\n", remarks, 0) }
+    return (lines, remarks + "\(counts), \(problems.count) problems\n", 1)
+  }
+
+  private static func missingAdvice(_ knowledge: TriageKnowledge) -> [String] {
+    let advised = knowledge.causes.causes.filter { cause in
+      !cause.isOfRule && (cause.remedy != nil || cause.nextCheck != nil)
+    }
+    let explained = Set(advised.flatMap(\.evidence).map(\.finding))
+    return RuleCheck.signaturesWithoutAdvice(in: knowledge.library, explained: explained)
+      .map(\.description)
   }
 
   /// The folder named `Patterns` or `.logtriage` that holds a path, or the path itself.

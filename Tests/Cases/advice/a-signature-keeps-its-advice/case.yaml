@@ -1,0 +1,11 @@
+# The advice of a signature reaches the report without a cause, and only for its own line.
+- run: logtriage ./stuck.log --patterns ./rules --width 200
+  status: 1
+  output:
+    has: Oil the rails
+- run: logtriage ./other.log --patterns ./rules --width 200
+  output:
+    lacks: Oil the rails
+- run: logtriage ./kafka.log --width 200
+  output:
+    has: previous session
