@@ -1,5 +1,5 @@
 # Common health checks that pass, and make their server log an error each time.
-# `lines` are the literal starts of the server's message; `better` is a check that does not cause it.
+# `lines` are the starts of the server's message, with * for any text; `better` is a check that does not cause it.
 
 # `pg_isready` takes the name of the system's user for the role, and the role's for the database.
 - lines:
@@ -12,6 +12,6 @@
 - lines:
     - "Access denied for user 'root'@'localhost' (using password: NO)"
     - "Access denied for user 'root'@'127.0.0.1' (using password: NO)"
-    - "Access denied for user 'mysql'@'localhost' (using password: NO)"
-    - "Access denied for user 'mysql'@'127.0.0.1' (using password: NO)"
+    # Without -u, it takes the name of the system's user, which no application logs in with.
+    - "Access denied for user 'mysql'@'*' (using password: NO)"
   better: mysqladmin ping with a login

@@ -13,6 +13,7 @@ package struct EventReader: Sendable {
   private var lastError: (isOpen: Bool, hasTrace: Bool) = (false, false)
   private var isInKey = false
   private var followsNote = false
+  private var isInDebugText = false
   private var jobErrors = JobErrors()
 
   /// The fields in which structured records give the reason of a failure.
@@ -44,6 +45,12 @@ package struct EventReader: Sendable {
       event.record.level = .info
     }
     followsNote = event.record.level == .info
+    if let level = event.record.level {
+      isInDebugText = level < .info && record.fields.isEmpty
+    } else if isInDebugText {
+      isInDebugText = record.message.count == record.text.count && record.fields.isEmpty
+      event.followsDebugLine = isInDebugText
+    }
     event.reasons = Self.reasons(of: event.record)
     // In a note, the names of fields and loggers hold words like `error` too.
     event.mark =

@@ -80,7 +80,8 @@ enum LinePrefix: Sendable, Equatable {
     let start = isBracketed ? 1 : 0
     var at = start
     while isNameByte(line.byte(at)) { at += 1 }
-    guard at > start, line.byte(start).isLetter else { return nil }
+    guard at > start, line.byte(start).isLetter, !isBracketed || isPod(line[start..<at].string)
+    else { return nil }
     if line.byte(at) == UInt8(ascii: " ") {
       let second = at + 1
       at = second
@@ -96,6 +97,19 @@ enum LinePrefix: Sendable, Equatable {
     }
     guard line.byte(at) == UInt8(ascii: " ") else { return nil }
     return (start..<end, at + 1)
+  }
+
+  /// Whether a name ends as Kubernetes ends that of a pod: `web-0`, `web-7d9f8b6c5d-x2k4q`.
+  ///
+  /// Programs put their threads and parts in brackets too: `main`, `pool-2-thread-1`.
+  private static func isPod(_ name: String) -> Bool {
+    let parts = name.split(separator: "-")
+    guard parts.count > 1, let last = parts.last, name == name.lowercased() else { return false }
+    if last.allSatisfy(\.isNumber) {
+      return !parts.dropLast().contains { part in part == "thread" || part.allSatisfy(\.isNumber) }
+    }
+    return last.count == 5
+      && (last.contains(where: \.isNumber) || !last.contains(where: "aeiou".contains))
   }
 
   /// `name `, `name: `, `name | `.

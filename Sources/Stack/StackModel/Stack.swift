@@ -18,6 +18,8 @@ package final class Stack {
   /// The written values that must agree with others and do not.
   package private(set) var mismatches: [SettingMismatch] = []
   package let directory: ServiceDirectory
+  /// The time of the last line in the log of each service.
+  package var logEnds: [String: Timestamp] = [:]
   let engine: EngineRecords
   private let observations: [String: ServiceObservation]
   /// The active services by their DNS names.

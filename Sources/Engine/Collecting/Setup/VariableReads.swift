@@ -5,6 +5,8 @@ import StackModel
 /// Finds the names of the variables that a source file reads.
 enum VariableReads {
   private static let readers = BuiltInPatterns.words("setup/variable-readers")
+  /// A web server passes these with each request, in a dictionary that is also called `environ`.
+  private static let requestVariables = Set(BuiltInPatterns.words("setup/request-variables"))
   private static let endings = [
     ".py", ".js", ".mjs", ".cjs", ".ts", ".rb", ".go", ".php", ".prisma", ".sh",
   ]
@@ -40,6 +42,7 @@ enum VariableReads {
       let name = start.prefix { character in character.isAlphanumeric(or: "_") }
       let isCall = cue.last == "("
       guard name.first?.isLetter == true, name == name.uppercased(),
+        !requestVariables.contains(String(name)),
         !isCall || start.startIndex > range.upperBound
       else { return nil }
       let rest = start[name.endIndex...].drop(while: "\"'".contains)

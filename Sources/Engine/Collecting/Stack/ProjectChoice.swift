@@ -4,6 +4,7 @@ import StackModel
 package import ComposeFile
 package import Docker
 import Live
+import Platform
 
 /// The compose project that a command line means, found as `docker compose` finds it.
 package struct ProjectChoice: Equatable, Sendable {
@@ -69,6 +70,19 @@ package struct ProjectChoice: Equatable, Sendable {
       String(absolute($0).trimmingPrefix(folder + "/"))
     }
     name = options.name ?? environment["COMPOSE_PROJECT_NAME"].flatMap { $0.isEmpty ? nil : $0 }
+  }
+
+  /// The project of the only compose file in a folder, whose name Compose takes only with `-f`.
+  ///
+  /// Of several, only one that is a usual name in another case counts: `Docker-compose.yml`.
+  init?(unusuallyNamedIn folder: String, _ environment: [String: String]) {
+    let names = ((try? FileSystem.names(in: folder, limit: 500)) ?? []).filter { name in
+      name.lowercased().matches(glob: "*compose*.y*ml") && !name.lowercased().contains("override")
+    }
+    let usual = names.filter { name in ProjectFiles.names.contains(name.lowercased()) }
+    let candidates = usual.isEmpty ? names : usual
+    guard candidates.count == 1 else { return nil }
+    self.init(from: folder, options: Options(files: candidates), environment)
   }
 
   /// The project with the files that its containers were made from; nil if the engine has none.

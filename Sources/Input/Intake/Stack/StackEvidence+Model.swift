@@ -1,3 +1,4 @@
+import Basics
 import Builds
 package import FileMismatches
 package import Findings
@@ -6,12 +7,25 @@ package import StackModel
 extension StackEvidence {
   /// Fills the stack model from the files, the engine and the logs.
   package func model(logged: FindingSet, logs: [ServiceLog]) -> Stack {
-    var files = InputFiles(paths: paths, readFile: readFile)
+    var files = InputFiles(paths: projectPaths, readFile: readFile)
     files.listing = workspace?.listing ?? files.listing
     files.standaloneBuilds = workspace?.services.compactMapValues(\.standaloneBuild) ?? [:]
-    return Stack(
+    let stack = Stack(
       project ?? described?.project, files: files, engine: engine, logged: logged.all,
       loggedServices: logs.map(\.service), site: site)
+    for log in logs { stack.logEnds[log.service] = log.last }
+    return stack
+  }
+
+  /// The paths without the collected documents, which a mount of the project's folder would seem to hold.
+  private var projectPaths: [String] {
+    let folders = paths.filter { path in path.lastPathPart == "engine-info.json" }.map(
+      \.folderPrefix)
+    let names = [
+      "checks", "engine-info", "engine-version", "history", "host", "inspect", "workspace",
+    ]
+    let collected = Set(folders.flatMap { folder in names.map { name in folder + name + ".json" } })
+    return paths.filter { path in !collected.contains(path) }
   }
 
   /// The packages that the manifests of a service list.

@@ -75,12 +75,15 @@ struct ErrorReading {
   private init(lines: [Substring]) {
     let pythonChain = lines.count == 1 ? nil : Self.pythonChain(lines)
     let chain = lines.count == 1 ? [] : pythonChain ?? Self.chain(lines)
-    let index = chain.first { Self.parts(of: lines[$0]).message.count > 0 } ?? chain.first ?? 0
+    let telling =
+      MarkedMessage.begins(with: lines[0]) ? MarkedMessage.tellingLine(among: lines) : nil
+    let index =
+      chain.first { Self.parts(of: lines[$0]).message.count > 0 } ?? chain.first ?? telling ?? 0
     let trace = (chain.isEmpty ? [0] : chain).firstResult { index in
       StackTrace(lines[index], above: Array(lines[..<index]), below: Array(lines[(index + 1)...]))
     }
     var (type, message) = Self.parts(
-      of: chain.isEmpty ? trace?.error[...] ?? lines[0] : lines[index])
+      of: chain.isEmpty ? trace?.error[...] ?? lines[index] : lines[index])
     let countsErrors = type != nil && message.first?.isNumber == true && message.holds(" error")
     if let status = Self.grpcStatus(announcedBy: message, in: lines[(index + 1)...]) {
       message = status
@@ -98,7 +101,8 @@ struct ErrorReading {
       message = ([message] + shown).joined(separator: " ").trimmingBlanks
     }
     let isHeader =
-      index == 0 || lines[0].holds("Traceback (most") || LineForm.isFrame(line: lines[0])
+      index == 0 || telling != nil || lines[0].holds("Traceback (most")
+      || LineForm.isFrame(line: lines[0])
     let outer = (chain + (isHeader ? [] : [0])).distinct().filter { $0 != index }
     error = LoggedError(
       type: type, message: Self.bounded(message),
@@ -132,7 +136,8 @@ struct ErrorReading {
     }
     return item.prefix(2).reduce(message) { joined, line in
       // Pydantic adds the value that it was given, which may be a secret.
-      let words = line[..<(line.firstRange(of: " [type=")?.lowerBound ?? line.endIndex)]
+      let type = line.firstRange(of: " [type=") ?? line.firstRange(of: " (type=")
+      let words = line[..<(type?.lowerBound ?? line.endIndex)]
       return joined.last == ":" ? "\(joined) \(words)" : "\(joined): \(words)"
     }
   }

@@ -17,6 +17,8 @@ struct LevelTable {
     { LineLevel($0.event.record.level) },
     // An indented JSON object with `"status": "ERROR"`, which states no error.
     { $0.isObjectWithoutComplaint ? .unknown : nil },
+    // `If the answer is not known, say so`, in the prompt that a debug line quotes.
+    { $0.event.followsDebugLine && $0.isProse ? .quiet : nil },
     // `app: fatal error: no input`.
     { line in LineLevel(line.event.namedLevel).map { max($0, line.event.levelOfSignatures) } },
     // A stack trace without a header, or the line of a signature.
@@ -65,6 +67,15 @@ struct LevelTable {
   private var isKnownFailure: Bool {
     let roles = hits.filter(\.holdsForAnyProduct).map(\.rule.role)
     return roles.contains(.failure) && !roles.contains(.noise)
+  }
+
+  /// Whether it reads as a sentence, and not as an error: `cannot open a.db: busy`, `Error 5 in …`.
+  private var isProse: Bool {
+    let words = text.split(separator: " ")
+    let opening = words.prefix(3).joined(separator: " ")
+    return event.role == .suspicious && words.count > 5 && Complaints.namedLevel(in: opening) == nil
+      && Complaints.level(of: String(words[0])) == nil && !LineForm(text[...]).isException
+      && !hasFrames && !isKnownFailure
   }
 
   /// Whether it is a printed object in which no value of several words complains.

@@ -78,7 +78,12 @@ extension StackFrame {
 
   /// Reads `File "/app/shop.py", line 9, in index`.
   private static func python(_ text: Substring) -> Place? {
-    text.hasPrefix("File \"") ? split(text.dropFirst(6), at: "\", line ") : nil
+    guard text.hasPrefix("File \""), let place = split(text.dropFirst(6), at: "\", line ") else {
+      return nil
+    }
+    // A compiled package has only the path of its build: `"pydantic/main.py", line 3, in pydantic.main.f`.
+    let module = place.path.dropLast(3).replacing("/", with: ".")
+    return place.path.holds("/") && place.rest.contains(", in \(module).") ? nil : place
   }
 
   /// Reads `at f (/app/a.js:7:3)`, `at a.Shop.open(Shop.java:7)` and `at F() in /A.cs:line 7`.

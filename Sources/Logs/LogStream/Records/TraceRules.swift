@@ -54,6 +54,7 @@ package enum TraceRules {
     if record.heldLines == 0, isNativeFrame(line, indent), isNativeAbort(record) {
       return .continues(record.state)
     }
+    if isOfNPM(line), isOfNPM(record.firstLine) { return .continues(.none) }
     if isRubyFrame(line) { return .continues(.frames) }
     if record.level ?? .info >= .error, isPartOfError(line, record.firstLine) {
       return .continues(record.state)
@@ -231,6 +232,11 @@ package enum TraceRules {
     let lastLine = text.dropping((text.lastIndex(of: 0x0A) ?? -1) + 1)
     return text.hasPrefix("at ", at: indent) || text.contains("  File \"")
       || isExceptionOpening(lastLine)
+  }
+
+  /// Whether a line has the mark that npm repeats on each line of an error.
+  private static func isOfNPM(_ line: ByteText) -> Bool {
+    line.hasPrefix("npm error") || line.hasPrefix("npm ERR!")
   }
 
   private static func isJavaFrame(_ line: ByteText) -> Bool {

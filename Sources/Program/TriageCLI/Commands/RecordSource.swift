@@ -118,7 +118,7 @@ struct RecordSource {
     run.recallsOldIncidents = selection.hasTimes
     let outcome = run.run()
     problems += outcome.problems
-    guard !outcome.logs.isEmpty else { throw noLog }
+    guard !outcome.logs.isEmpty || !intake.viewedLogs.isEmpty else { throw noLog }
     redactor.keep(outcome.report.meaningfulNames)
     redactor.learn(logged: outcome.secrets)
     return (words.has("--no-redact") ? outcome.report : outcome.report.redacted(by: &redactor))

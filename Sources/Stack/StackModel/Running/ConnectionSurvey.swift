@@ -22,6 +22,9 @@ struct ConnectionSurvey {
     "peer-address-changed": "upstream-address-changed",
   ]
 
+  /// A longer wait is no race between two starts, and the times may be of different zones.
+  private static let maxStartSeconds: Double = 120
+
   private var listening: [String: [PeerEndpoint]] { directory.listeners }
 
   init(_ stack: Stack, findings: [Finding]) {
@@ -246,7 +249,7 @@ struct ConnectionSurvey {
     _ peer: PeerEndpoint, by client: String, _ finding: Finding
   ) -> Finding? {
     guard peer.isAddress, isPrivate(peer.host) else { return nil }
-    if records.inspections.isEmpty { return loopbackOnly(peer, by: client, finding) }
+    if records.inspections.isEmpty { return onlyListener(peer, by: client, finding) }
     if recreatedPeers[client] != nil, hasMoved(peer, for: client) {
       return makeFinding(
         "peer-address-changed", title: "It connects to an address that no container has any more",
@@ -260,17 +263,27 @@ struct ConnectionSurvey {
     return makeFinding("peer-not-running", peer, finding, only.service)
   }
 
-  /// Without inspect data, blames the only service on the port if it binds to the loopback.
-  private func loopbackOnly(_ peer: PeerEndpoint, by client: String, _ finding: Finding) -> Finding?
+  /// Without inspect data, looks at the only service that listens on the port.
+  private func onlyListener(_ peer: PeerEndpoint, by client: String, _ finding: Finding) -> Finding?
   {
     guard let port = peer.port else { return nil }
     let servers = listening.filter { service, listeners in
       service != client && listeners.contains { $0.port == port }
     }
-    guard servers.count == 1, let (service, listeners) = servers.first,
-      isOnLoopback(listeners, port)
-    else { return nil }
+    guard servers.count == 1, let (service, listeners) = servers.first else { return nil }
+    guard isOnLoopback(listeners, port) else { return gaveUpByLog(peer, client, finding, service) }
     return makeFinding("peer-listens-on-loopback", peer, finding, service)
+  }
+
+  /// Without inspect data: the client's log ends with its only attempt, and the server got ready later.
+  private func gaveUpByLog(
+    _ peer: PeerEndpoint, _ client: String, _ finding: Finding, _ service: String
+  ) -> Finding? {
+    guard records.inspections.isEmpty, finding.count == 1, let last = finding.last,
+      stack.logEnds[client] == last, let delay = listeningSince[service]?.seconds(since: last),
+      (0..<Self.maxStartSeconds).contains(delay)
+    else { return nil }
+    return makeFinding("gave-up-before-peer", peer, finding, service)
   }
 
   /// Distinguishes a connection attempt before the peer was ready from a lasting refusal.
@@ -278,6 +291,7 @@ struct ConnectionSurvey {
     _ peer: PeerEndpoint, by client: String, _ finding: Finding, _ service: String
   ) -> Finding? {
     guard let last = finding.last else { return nil }
+    if let early = gaveUpByLog(peer, client, finding, service) { return early }
     if let ready = listeningSince[service] {
       guard last.seconds(since: ready) < 2 else { return refusing(peer, finding, service) }
       if isEnded(client) {

@@ -15,7 +15,7 @@ extension Stack {
   /// - Returns: One finding per id and client.
   package func connectionFindings(for findings: [Finding]) -> [Finding] {
     let signatures = findings.filter { finding in finding.family != "failure" }
-    let survey = ConnectionSurvey(self, findings: signatures)
+    let survey = ConnectionSurvey(self, findings: findings)
     var list = signatures.flatMap(survey.explain)
     let explained = Set(list.compactMap(\.subject?.name))
     list += findings.filter { finding in !explained.contains(finding.subject?.name ?? "") }

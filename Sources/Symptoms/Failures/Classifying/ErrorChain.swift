@@ -11,7 +11,10 @@ enum ErrorChain {
   /// The reason is the end of a Python traceback, the deepest `Caused by` that names something, or
   /// the line after the header of a panic.
   static func promotingReason(in record: [ClassifiedLine]) -> [ClassifiedLine] {
-    let record = withoutQuotedSource(record)
+    if record.first.map({ line in MarkedMessage.begins(with: line.messageText[...]) }) == true {
+      return tellingLines(of: record)
+    }
+    let record = withoutHandledBugs(withoutQuotedSource(record))
     let shown = record.filter { !$0.isFrame && !$0.isHarmless }
     guard let best = shown.max(by: { $0.score < $1.score }), let index = reason(in: record),
       best.quality < .knownMessage || isTracebackHeader(best)
@@ -22,6 +25,30 @@ enum ErrorChain {
     lines[index].statedLevel = max(lines[index].statedLevel, best.statedLevel)
     (lines[index].isFrame, lines[index].isPlain) = (false, false)
     return lines.filter { !isTracebackHeader($0) }
+  }
+
+  /// Of a message with a mark on each line, those that state the error or that a rule knows.
+  private static func tellingLines(of record: [ClassifiedLine]) -> [ClassifiedLine] {
+    let telling = MarkedMessage.tellingLine(among: record.map { line in line.messageText[...] })
+    let kept = record.indices.filter { index in
+      index == telling || record[index].quality >= .knownMessage
+    }
+    guard kept.isEmpty else { return kept.map { index in record[index] } }
+    var summary = record[0]
+    (summary.isSummary, summary.score) = (true, min(summary.score, 0))
+    return [summary]
+  }
+
+  /// Leaves out the exceptions that Python has handled, unless they name a fault outside of the code.
+  ///
+  /// A `KeyError` of a cache is caught on purpose, but a refused connection explains what follows.
+  private static func withoutHandledBugs(_ record: [ClassifiedLine]) -> [ClassifiedLine] {
+    let joint = record.lastIndex { line in line.messageText.hasPrefix("During handling of the") }
+    guard let joint, reason(in: Array(record[joint...])) != nil else { return record }
+    let handled = record[..<joint].filter { line in
+      line.knownClass ?? .programBug != .programBug || !LineForm(line.messageText[...]).isException
+    }
+    return handled + record[joint...]
   }
 
   /// Leaves out the source line that Node quotes between the place of an error and a caret.

@@ -8,7 +8,9 @@ extension LineClassifier {
   func loopbackListeners(_ activity: Activity) -> [ClassifiedLine] {
     let open = ["0.0.0.0", "[::]", "*:", ":::"]
     let ready = activity.readyLines
-    if ready.contains(where: { line in open.contains(where: line.messageText.contains) }) {
+    // Flask puts a warning below its line about all addresses, which makes that record a suspect.
+    let announced = ready + activity.suspects.filter { line in isReady(line.messageText) }
+    if announced.contains(where: { line in open.contains(where: line.messageText.contains) }) {
       return []
     }
     return ready.flatMap(lines).filter {

@@ -36,7 +36,7 @@ struct LineClassifier {
 
   /// Quotes each complaint of Pydantic together with the line above it, which names the field.
   private static func nameFields(in record: inout [ClassifiedLine]) {
-    for index in record.indices.dropFirst() where record[index].messageText.contains(" [type=") {
+    for index in record.indices.dropFirst() where isOfPydantic(record[index].messageText) {
       let field = record[index - 1]
       guard !field.messageText.contains(" ") else { continue }
       record[index].objects.insert(field.messageText, at: 0)
@@ -44,6 +44,17 @@ struct LineClassifier {
         source: field.evidence.source, line: field.evidence.line, time: field.evidence.time,
         text: field.messageText + record[index].evidence.text, errorKey: field.evidence.errorKey)
     }
+    // The first complaint is the one that gets quoted, so it names the fields of the others too.
+    let complaints = record.indices.filter { index in isOfPydantic(record[index].messageText) }
+    guard let first = complaints.first else { return }
+    let fields = complaints.filter { index in
+      record[index].failureClass == record[first].failureClass
+    }.flatMap { index in record[index].objects.prefix(1) }
+    record[first].objects = distinct(fields + record[first].objects)
+  }
+
+  private static func isOfPydantic(_ line: String) -> Bool {
+    line.contains(" [type=") || line.contains(" (type=")
   }
 
   /// Whether PostgreSQL added a line to the one before: `DETAIL:  Connection matched`.

@@ -1,4 +1,6 @@
+import Basics
 import BuiltInPatterns
+import Platform
 import YAML
 
 /// The common health checks that make their server log an error: `tables/health-checks.yaml`.
@@ -12,6 +14,9 @@ enum NoisyHealthChecks {
   ///
   /// A client that is refused has the same words, behind its own.
   static func replacement(forCauseOf message: String) -> String? {
-    rows.first { $0.lines.contains { message.hasPrefix($0) } }?.better
+    let row = rows.first { row in
+      row.lines.contains { line in message.matches(glob: line + "*", crossesFolders: true) }
+    }
+    return row?.better
   }
 }

@@ -58,6 +58,7 @@ extension SymptomFacts {
 
   /// Whether the run that logged it had started well, so that another good start proves nothing.
   var isOfStartedRun: Bool {
+    if isOfRunWithoutHead { return true }
     guard isError, !symptom.isAboutPeer, let firstReady = log.firstReady, let ready = log.ready,
       firstReady.record < symptom.first.record, !isFarBack
     else { return false }
@@ -82,6 +83,18 @@ extension SymptomFacts {
     let isBug = symptom.isOfOwnCode || (taskError != nil && symptom.isSeries)
     return isNewRunUntried || (isBug && (hasRunAnswered || hasRunGoneOn))
       || (symptom.isOfOwnCode && !hasGivenUp && !isFatal && wasLoggedLongAfterStart)
+  }
+
+  /// Whether it is an exception of a run that answered later, and whose ready line the log lacks.
+  ///
+  /// A run is ready before it answers, so the log was cut after the start of that run.
+  private var isOfRunWithoutHead: Bool {
+    guard isError, symptom.isException, !symptom.isAboutPeer, service.isLogOnly,
+      let firstReady = log.firstReady
+    else { return false }
+    return (log.successes + log.probes).contains { answer in
+      symptom.last.record <= answer.record && answer.record < firstReady.record - 1
+    }
   }
 
   /// Whether a logger reported it well into the first run, and not during a shutdown or a reload.

@@ -14,6 +14,17 @@ struct SavedLogTests {
   }
 
   @Test(arguments: [
+    (["Docker-compose.yml"], true), (["docker-compose.dev.yml"], true),
+    (["docker-compose.dev.yml", "docker-compose.prod.yml"], false),
+  ])
+  func theOnlyComposeFileIsTheProjectWhateverItsName(names: [String], fits: Bool) throws {
+    let folder = try TemporaryFolder()
+    for name in names { try folder.write(name, "services:\n  till:\n    image: example/till\n") }
+    try folder.write("out.txt", "till-1  | ERROR the basket has no owner\n")
+    #expect(Self.hasFiles(in: folder.path) == fits)
+  }
+
+  @Test(arguments: [
     ("Error: Cannot find module '/app/server.js'\n", true),
     ("Error: Cannot find module '/app/worker.js'\n", false),
     ("ERROR the basket has no owner\n", true), ("ERROR the article has no author\n", false),
