@@ -362,3 +362,15 @@ rules:
         - 'kafka.zookeeper.ZooKeeperClientTimeoutException: Timed out waiting for connection while in state: CONNECTING'
       no-match:
         - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
+
+  - match: "node already exists and owner '{}' does not match current session"
+    class: data-locked
+    title: ZooKeeper still has the broker's previous session
+    meaning: The broker's id is registered until that session expires.
+    fix: >-
+      Wait until ZooKeeper ends the previous session, after zookeeper.session.timeout.ms, and start the broker again.
+      If the error stays, another broker has the same id.
+    source: apache/kafka core KafkaZkClient
+    examples:
+      match:
+        - "ERROR Error while creating ephemeral at /brokers/ids/7, node already exists and owner '72' does not match current session '73' (kafka.zk.KafkaZkClient$CheckedEphemeral)"
