@@ -31,10 +31,7 @@ extension EngineRecords {
       guard let sockets = check.listeners else { continue }
       let published = container.publishedPorts.compactMap { Self.tcpPort($0.containerPort) }
       let mayOpen = sockets.isEmpty || Self.isStarting(container, check)
-      // A server of UDP has no listening socket.
-      let isOnlyTCP = published.count == container.publishedPorts.count
-      let isClosed =
-        mayOpen && isOnlyTCP && !sockets.map(\.port).contains(where: published.contains)
+      let isClosed = mayOpen && !sockets.map(\.port).contains(where: published.contains)
       // Of several replicas, the youngest counts.
       let age = check.uptimeSeconds.map(Double.init)
       guard age ?? 0 < result[container.service]?.checkedAge ?? .infinity else { continue }

@@ -65,8 +65,10 @@ package struct DescribedProject: Sendable {
     let networks = container.networks.filter { !builtInNetworks.contains($0.name) }.flatMap {
       block($0.name, list("aliases", (replicas + $0.aliases + [container.hostname]).distinct()))
     }
-    // As in the host's network, nothing is known then about the names that resolve.
-    return networks.isEmpty ? ["network_mode: host"] : block("networks", networks)
+    guard networks.isEmpty else { return block("networks", networks) }
+    // Links may resolve names on the engine's default network, which `bridge` would rule out.
+    let isDefault = ["", "bridge"].contains(container.networkMode)
+    return ["network_mode: \(scalar(isDefault ? "default" : container.networkMode))"]
   }
 
   // MARK: YAML
