@@ -75,7 +75,18 @@ extension SymptomFacts {
     guard isOfStart, !goesOn else { return false }
     let hadStarted = log.ready != nil || log.successes.first?.record ?? .max < symptom.last.record
     // A saved log may begin at any moment of a run.
-    return work == .peer || (!hadStarted && !namesJob && service.container != nil)
+    return work == .peer && !(hadStarted && cameAfterItsServers)
+      || (!hadStarted && !namesJob && service.container != nil)
+  }
+
+  /// Whether a running server has failed at a peer that was ready by then, which is no race of two starts.
+  private var cameAfterItsServers: Bool {
+    let servers = service.servers(missedBy: symptom)
+    guard service.isRunning, service.acceptsRequests, !servers.isEmpty else { return false }
+    return servers.allSatisfy { server in
+      seconds(from: stack.readyTimes[server], to: symptom.first.time) ?? 0
+        > HealthPolicy.sameAttempt
+    }
   }
 
   /// Whether its errors belong to logged requests or jobs, whose outcomes say more.

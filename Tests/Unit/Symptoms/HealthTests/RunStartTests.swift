@@ -80,6 +80,18 @@ struct RunStartTests {
     #expect(server.made.unopenedPort == port)
   }
 
+  @Test(arguments: [(5.0, true), (12, false)])
+  func anEarlyExceptionIsAFaultIfItsServerWasReady(ready: Double, isFault: Bool) {
+    let error = LoggedError(message: "closed", frame: StackFrame(path: "/app/api.py", line: 3))
+    let lost = MadeTimeline.Entry.bad(error.message, .error, .connectionRefused) { symptom in
+      let key = ErrorGroup.Key(hash: 1, isWarning: false)
+      symptom.group = ErrorGroup(key, error, sample: Evidence(source: ""))
+    }
+    let client = Self.client.logs(.ready, at: [1]).logs(lost, at: [10]).with { $0.isServer = true }
+    let found = Self.state(of: "api", client, Self.server().logs(.ready, at: [ready]), at: 30)
+    #expect((found == .failing) == isFault)
+  }
+
   @Test func aStartingServerExcusesNoConnectionToLocalhost() {
     let error = MadeTimeline.Entry.bad("refused", .error, .connectionRefused) {
       $0.namesLoopback = true
