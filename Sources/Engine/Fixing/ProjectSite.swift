@@ -7,7 +7,7 @@ import Platform
 import Remedies
 
 /// A running compose project with local files, on which `fix --apply` acts.
-package struct ProjectSite {
+package struct ProjectSite: Sendable {
   package let name: String
   /// The project folder, to which the paths of edits are relative.
   package let folder: String
@@ -95,6 +95,11 @@ package struct ProjectSite {
     let result = program.run(
       arguments, environment: environment, seconds: seconds, joinsErrors: false)
     return result.status == 0 ? String(decoding: result.output, as: UTF8.self) : nil
+  }
+
+  /// The same as `text`, while the caller asks other questions.
+  func pendingText(of arguments: [String], seconds: Double) -> Background<String?> {
+    Background { text(of: arguments, seconds: seconds) }
   }
 
   /// The start of the archive of a path in a container.

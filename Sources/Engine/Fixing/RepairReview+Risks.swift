@@ -9,7 +9,9 @@ extension RepairReview {
       container.service == name && !container.isOneOff
     }
     let files = containers.compactMap { container in
-      UnsavedFiles(in: container, beside: ["/run/secrets"], dataFolder: nil, site, seconds: seconds)
+      UnsavedFiles(
+        in: container, diff: UnsavedFiles.pendingDiff(of: container, site, seconds: seconds),
+        beside: ["/run/secrets"], dataFolder: nil, site)
     }
     var reviewed = risk
     if let obstacle = files.lazy.compactMap(\.obstacle).first {

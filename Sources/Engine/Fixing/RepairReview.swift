@@ -26,7 +26,9 @@ package struct RepairReview {
   /// sentence on each question that was left open and is no obstacle.
   package func review(_ remedies: [Remedy]) -> (remedies: [Remedy], unanswered: [String]) {
     var services: [[String?]: ServiceReview] = [:]
-    lazy var surroundings = Surroundings(site, seconds: seconds)
+    let (site, seconds) = (self.site, self.seconds)
+    let isAnyApplicable = remedies.contains { remedy in remedy.isApplicable && !remedy.isFinal }
+    let surroundings = Background { isAnyApplicable ? Surroundings(site, seconds: seconds) : nil }
     var sessions: [String: RemedyEffect.Concern?] = [:]
     var unanswered: [String] = []
     let reviewed = remedies.map { remedy in
@@ -71,7 +73,7 @@ package struct RepairReview {
       guard remedy.isApplicable else { return remedy }
       remedy.obstacles += filesInMemory(endedBy: remedy)
       let unknown = RemedyEffect.Concern("Could not check the engine's other containers.")
-      let outside = surroundings.concerns(about: remedy)
+      let outside = surroundings.value?.concerns(about: remedy)
       if outside == nil, !isStrict { unanswered.append(unknown.text) }
       for concern in outside ?? (isStrict ? [unknown] : []) { remedy.effect.add(concern) }
       return remedy

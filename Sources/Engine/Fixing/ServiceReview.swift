@@ -11,7 +11,7 @@ import StackModel
 
 /// How a new container of one service would differ from the present ones before any repair.
 ///
-/// Each question goes to the engine once, when its answer is first needed.
+/// Each question goes to the engine once. Those that depend on no other answer are asked side by side.
 final class ServiceReview {
   private let site: ProjectSite
   private let operation: ContainerOperation
@@ -21,6 +21,9 @@ final class ServiceReview {
   /// The setting in which the new container is meant to differ.
   private let deployed: String?
   private let movedFolders: [String]
+  /// For each container: the engine's description.
+  private let descriptions: [Background<String?>]
+  private let pendingImage: Background<String?>?
 
   /// Nil if the service has no container.
   init?(
@@ -33,6 +36,17 @@ final class ServiceReview {
     guard let first = own.first else { return nil }
     (containers, container) = (own, first)
     (self.operation, self.site, self.seconds) = (operation, site, seconds)
+    descriptions = own.map { container in
+      site.pendingText(of: ["container", "inspect", container.id], seconds: seconds)
+    }
+    let request = ["image", "inspect", "--format", "{{.Id}}", first.image]
+    pendingImage =
+      ShellWord.isSafe(first.image) ? site.pendingText(of: request, seconds: seconds) : nil
+    if operation.recreates, !remedy.operations.contains(where: \.savesData) { _ = diffs }
+  }
+
+  private lazy var diffs: [Background<String?>] = containers.map { container in
+    UnsavedFiles.pendingDiff(of: container, site, seconds: seconds)
   }
 
   private var name: String { container.service }
@@ -59,11 +73,10 @@ final class ServiceReview {
 
   /// The files on no volume of each container; nil if the engine does not list them.
   lazy var unsavedFiles: [UnsavedFiles]? = {
-    let files = containers.compactMap {
+    let files = zip(containers, diffs).compactMap { container, diff in
       UnsavedFiles(
-        in: $0, beside: copiedFiles.map(\.path) + movedFolders,
-        dataFolder: operation.service.dataFolder, site,
-        seconds: seconds)
+        in: container, diff: diff, beside: copiedFiles.map(\.path) + movedFolders,
+        dataFolder: operation.service.dataFolder, site)
     }
     return files.count == containers.count ? files : nil
   }()
@@ -99,9 +112,8 @@ final class ServiceReview {
 
   private var engineSettings: [EngineSettings] {
     guard let written, let project else { return [] }
-    return containers.compactMap { container in
-      site.text(of: ["container", "inspect", container.id], seconds: seconds)
-        .map { EngineSettings(of: written, in: project, inspected: $0) }
+    return descriptions.compactMap(\.value).map { description in
+      EngineSettings(of: written, in: project, inspected: description)
     }
   }
 
@@ -184,7 +196,9 @@ final class ServiceReview {
   }
 
   /// The id that the name of the container's image means now.
-  private lazy var namedImage: String? = image(container.image, "{{.Id}}")?.first.map(Self.short)
+  private var namedImage: String? {
+    pendingImage?.value?.split(separator: "\n").first.map { id in Self.short(String(id)) }
+  }
 
   /// The change of the image, if its name now means other content and the repair does not ask for it.
   private var newImage: PendingChanges.Change? {

@@ -23,12 +23,19 @@ struct UnsavedFiles {
   /// The archive of an empty file or folder is one header and the closing blocks.
   private static let emptyArchiveBytes = 1536
 
+  /// Asks the engine for the files that a container has changed, which is its slowest answer.
+  static func pendingDiff(of container: ContainerInspection, _ site: ProjectSite, seconds: Double)
+    -> Background<String?>
+  {
+    site.pendingText(of: ["diff", container.id], seconds: seconds)
+  }
+
   /// Nil if the engine does not list them; `renewed` are paths that compose fills in each container.
   init?(
-    in container: ContainerInspection, beside renewed: [String], dataFolder: String?,
-    _ site: ProjectSite, seconds: Double
+    in container: ContainerInspection, diff: Background<String?>, beside renewed: [String],
+    dataFolder: String?, _ site: ProjectSite
   ) {
-    guard let diff = site.text(of: ["diff", container.id], seconds: seconds) else { return nil }
+    guard let diff = diff.value else { return nil }
     self.container = container
     let (changes, kept) = (ContainerChanges(diff), container.mounts.map(\.destination) + renewed)
     var checked = 0

@@ -39,9 +39,16 @@ extension SupportBundle {
     }
     let history = BuildHistory(source.program, environment: source.environment)
     let isBuilt = project.services.contains { service in service.build != nil }
+    let absent = project.services.filter { service in
+      !inspections.contains { container in container.service == service.name && !container.isOneOff
+      }
+    }
+    let others = absent.map { service in
+      service.imageName(inProject: inspections.first?.project ?? "")
+    }
     return SurveyedProject(
       project: project, folder: ProjectFolder(folder.isEmpty ? "." : folder),
-      images: EngineImages(source, of: inspections),
+      images: EngineImages(source, of: inspections, others: others),
       builds: Background { isBuilt ? history.entries() : [] })
   }
 

@@ -80,13 +80,13 @@ struct WorkspaceSurvey {
   private func addImages(to workspace: inout Workspace) {
     guard let images = images.ids else { return }
     let times = self.images.times
+    lazy var all = self.images.allIDs()
     for service in services {
       guard let container = container(of: service.name) else {
         let project = workspace.plan?.project ?? containers.first?.project ?? ""
-        let name = EngineImages.fullName(
-          (service.image?.value ?? "\(project)-\(service.name)")[...])
-        guard images[name] == nil, !name.contains("@") else { continue }
-        let names = images.keys.sorted()
+        let name = EngineImages.fullName(service.imageName(inProject: project)[...])
+        guard images[name] == nil, !name.contains("@"), let all, all[name] == nil else { continue }
+        let names = all.keys.sorted()
         workspace.services[service.name]?.lacksImage = true
         workspace.services[service.name]?.similarImage = Spelling.nearest(name, in: names)
         continue
@@ -149,8 +149,13 @@ struct WorkspaceSurvey {
     invocation.profiles = ProjectLabels(containers, planned: workspace.planned).profiles(
       in: project)
     guard let options = invocation.options(isAbsolute: true) else { return }
+    let (source, hasContainers) = (self.source, !containers.isEmpty)
+    let pendingHashes = Background {
+      hasContainers ? source.lines(["compose"] + options + ["config", "--hash", "*"]) : nil
+    }
     let result = source.program.run(
       ["compose"] + options + ["config", "--quiet"], environment: source.environment, seconds: 10)
+    let hashes = pendingHashes.value
     guard result.status == 0 else {
       guard result.status != nil, source.lines(["compose", "version"]) != nil else { return }
       workspace.isAccepted = false
@@ -159,10 +164,8 @@ struct WorkspaceSurvey {
       return
     }
     workspace.isAccepted = true
-    let hashes =
-      containers.isEmpty ? nil : source.lines(["compose"] + options + ["config", "--hash", "*"])
     let hasProvider = project.services.contains { $0.node["provider"] != nil }
-    let version = hashes == nil ? nil : source.lines(["compose", "version", "--short"])?.first
+    lazy var version = source.lines(["compose", "version", "--short"])?.first
     for words in (hashes ?? []).map({ $0.split(separator: " ").map(String.init) })
     where words.count == 2 {
       let label = container(of: words[0])?.labels["com.docker.compose.config-hash"]
@@ -170,7 +173,7 @@ struct WorkspaceSurvey {
       // The printed hash also differs for a shared namespace, env files, variables of the shell,
       // and between releases of compose.
       let isReliable =
-        !hasProvider && project[service: words[0]].map(Self.hasStableHash) == true
+        !isSame && !hasProvider && project[service: words[0]].map(Self.hasStableHash) == true
         && version.flatMap { container(of: words[0])?.isMade(byCompose: String($0)) } != false
       workspace.services[words[0]]?.hasOtherSettings = isSame ? false : isReliable ? true : nil
     }

@@ -25,6 +25,16 @@ struct JustStartedTests {
     #expect(try project.shell("test $(grep -c '^logs' ../engine/asked) = 1") == 0)
   }
 
+  @Test(arguments: [("shop:1", 0), ("cache:1", 1)])
+  func allImagesAreListedOnlyIfOneIsMissing(image: String, listings: Int) throws {
+    let project = try MadeProject("services: {api: {image: 'shop:1'}, job: {image: '\(image)'}}")
+    try project.add("api")
+    try project.shell("sed -i.old 's/^for last/echo \"$*\" >> asked; &/' ../engine/docker")
+    _ = project.report()
+    let count = "grep '^images' ../engine/asked | grep -vc -e --filter"
+    #expect(try project.shell("test $(\(count)) = \(listings)") == 0)
+  }
+
   @Test func theTwoWaitOptionsExcludeEachOther() throws {
     #expect(try Self.project(at: 300).run(["--wait", "--no-wait"]).status == 2)
   }
