@@ -40,7 +40,7 @@ rules:
     class: path-not-permitted
     object: '{path}'
     meaning: The folder's owner cannot be changed to the web server's user.
-    fix: 'Make {user} the owner of {path} on the host, and do not mount it read-only.'
+    fix: 'Make the container''s user {user} the owner of the folder that is mounted at {path}, and do not mount it read-only.'
     source: mautic/docker-mautic common/startup/check_volumes_exist_ownership.sh @d9849f6c
     examples:
       match:

@@ -25,8 +25,8 @@ rules:
   - match: 'is not writable, using current directory'
     class: path-not-permitted
     object: /var/opt/memos
-    meaning: The data folder is not writable, so notes are stored in a location that is lost with the container.
-    fix: 'Make the container''s user the owner of the mounted folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:10001 /var/opt/memos`'
+    meaning: The data folder is not writable. Started as root, the entrypoint sets its owner, so the mount is read-only or the service runs as another user.
+    fix: 'If the service sets `user:`, make that user the owner of the folder that is mounted at /var/opt/memos. If that mount is read-only, decide whether to make it writable: that lets Memos change its files.'
     source: usememos/memos internal/profile/profile.go @76a76292
     examples:
       match:

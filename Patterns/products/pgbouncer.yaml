@@ -25,7 +25,7 @@ rules:
   - match: 'password authentication failed'
     class: wrong-credentials
     meaning: The client's password differs from userlist.txt.
-    fix: With scram-sha-256, store the same SCRAM secret in userlist.txt as on the server.
+    fix: Correct the client's password, or this user's entry in userlist.txt.
     source: pgbouncer/pgbouncer src/client.c @13a344f2
     examples:
       match:

@@ -13,7 +13,7 @@ rules:
   - match: 'DNS resolution is currently unavailable'
     class: name-not-resolved
     meaning: The container cannot look names up while it loads its lists.
-    fix: 'Set dns: 127.0.0.1 and 1.1.1.1 for the service, because Pi-hole queries its own DNS server before that is running.'
+    fix: 'Give the service an outside resolver only, such as `dns: 1.1.1.1` or your router, since its own DNS server is not running yet.'
     source: seen in public reports
     examples:
       match:

@@ -57,6 +57,7 @@ rules:
   - match:
       - 'Elasticsearch exited unexpectedly, with exit code 137'
       - 'Elasticsearch died while starting up, with exit code 137'
+      - 'Elasticsearch died while starting up, exit code: 137'
     class: out-of-memory
     title: Elasticsearch was killed, probably for lack of memory
     meaning: Exit code 137 means that the Java process received SIGKILL.
@@ -66,3 +67,4 @@ rules:
     examples:
       match:
         - 'ERROR: Elasticsearch exited unexpectedly, with exit code 137'
+        - 'ERROR: Elasticsearch died while starting up, exit code: 137'

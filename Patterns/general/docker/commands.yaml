@@ -43,7 +43,9 @@ rules:
     class: engine
     title: The Compose plugin is not installed
     meaning: '`docker compose` is a plugin that is packaged separately from the client.'
-    fix: Install the package docker-compose-plugin (docker-compose-v2 on Ubuntu), and test it with `docker compose version`.
+    fix: >-
+      Install docker-compose-plugin from Docker's package repository (Ubuntu's own package is docker-compose-v2), and test it
+      with `docker compose version`.
     examples:
       match:
         - "docker: 'compose' is not a docker command."
@@ -55,8 +57,8 @@ rules:
     title: The command does not know this option
     meaning: Docker says this if the Compose plugin is missing, or if the option is in the wrong position.
     fix: >-
-      If `docker compose version` fails, install the package docker-compose-plugin. Otherwise use this order: `docker compose
-      -f FILE up -d`.
+      If `docker compose version` fails, install docker-compose-plugin from Docker's package repository. Otherwise use this
+      order: `docker compose -f FILE up -d`.
     examples:
       match:
         - "unknown shorthand flag: 'd' in -d"
@@ -69,7 +71,7 @@ rules:
     class: engine
     title: The command docker-compose is not installed
     meaning: The standalone Compose v1 was replaced by a plugin of the Docker client.
-    fix: Run `docker compose`, with a space. If that is missing too, install the package docker-compose-plugin.
+    fix: Run `docker compose`, with a space. If that is missing too, install docker-compose-plugin from Docker's package repository.
     examples:
       match:
         - 'bash: docker-compose: command not found'

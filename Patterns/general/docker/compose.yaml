@@ -475,7 +475,7 @@ rules:
     class: engine
     title: The old docker-compose does not work with this system
     meaning: Compose v1 is no longer maintained, and fails with current engines, libraries and compose files.
-    fix: 'Upgrade to Compose v2 or later: install docker-compose-plugin, and run `docker compose` with a space.'
+    fix: 'Upgrade to Compose v2 or later: install docker-compose-plugin from Docker''s package repository, and run `docker compose` with a space.'
     examples:
       match:
         - "KeyError: 'ContainerConfig'"

@@ -25,15 +25,17 @@ rules:
   - match:
       - 'Cannot connect to the Docker daemon at tcp://'
       - 'error during connect: {}dial tcp'
+      - 'failed to connect to the docker API at tcp://'
     class: engine
     title: The Docker daemon at a TCP address does not answer
-    meaning: DOCKER_HOST or the current context names a remote daemon, which is down or listens on another port.
+    meaning: DOCKER_HOST or the current context names a remote daemon, which is down, listens on another port, or has a name that does not resolve.
     fix: >-
       For the local daemon, run `unset DOCKER_HOST` and `docker context use default`. In CI, start the docker:dind service and
       connect to its TLS port 2376, with DOCKER_TLS_CERTDIR shared between both containers.
     examples:
       match:
         - 'Cannot connect to the Docker daemon at tcp://docker:2375. Is the docker daemon running?'
+        - 'failed to connect to the docker API at tcp://docker:2375: lookup docker on 127.0.0.11:53: no such host'
 
   - match:
       - 'open //./pipe/{}: The system cannot find the file specified'

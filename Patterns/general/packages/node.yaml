@@ -236,7 +236,9 @@ rules:
     class: start-command-broken
     title: The image has no pnpm
     meaning: Node.js images do not include pnpm, and each stage of a Dockerfile starts from its own base image.
-    fix: Add `RUN npm install -g pnpm` or `RUN corepack enable` to the Dockerfile stage that runs pnpm, and rebuild the image.
+    fix: >-
+      Add `RUN npm install -g pnpm` to the Dockerfile stage that runs pnpm, and rebuild the image. `RUN corepack enable` works
+      too, but from Node.js 25 on you must first install Corepack with npm.
     examples:
       match:
         - '/bin/sh: pnpm: not found'
@@ -278,7 +280,7 @@ rules:
     class: module-missing
     title: The project needs another version of Yarn
     meaning: The image has Yarn 1, and later versions are installed through Corepack.
-    fix: Add `RUN corepack enable` before this step.
+    fix: Add `RUN corepack enable` before this step. From Node.js 25 on, first install Corepack with `npm install -g --force corepack`.
     examples:
       match:
         - 'error This project''s package.json defines "packageManager": "yarn@4.5.0". However the current global version of Yarn is 1.22.22.'

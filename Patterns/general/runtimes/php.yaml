@@ -63,10 +63,11 @@ rules:
     meaning: gd supports only the formats that were enabled when it was compiled.
     fix: >-
       Install libpng-dev and libjpeg-dev, and run `docker-php-ext-configure gd --with-jpeg && docker-php-ext-install gd`
-      in the Dockerfile.
+      in the Dockerfile. For WebP, also install libwebp-dev and add --with-webp.
     examples:
       match:
         - 'PHP Fatal error:  Uncaught Error: Call to undefined function imagecreatefromjpeg() in /app/thumb.php:3'
+        - 'PHP Fatal error:  Uncaught Error: Call to undefined function imagecreatefromwebp() in /app/thumb.php:3'
 
   - match: 'Unable to load dynamic library ''{name}'''
     class: module-missing
