@@ -50,7 +50,8 @@ extension ErrorList.Entry {
 
   /// Whether its last line came with that of another error, as a supervisor's notice of a crash does.
   private func endsWith(_ other: Self) -> Bool {
-    guard code == nil, work.allSatisfy(other.work.contains) else { return false }
+    guard code == nil, extent.count <= other.extent.count, work.allSatisfy(other.work.contains)
+    else { return false }
     guard let pause = extent.last.seconds(since: other.extent.last) else {
       return abs(extent.last.record - other.extent.last.record) <= 2 * Self.maxRecordsApart
     }
@@ -79,7 +80,7 @@ extension ErrorList.Entry {
   private var isPlainLine: Bool { id != nil && error.type == nil && code == nil }
 
   /// Whether it ended during another error; true where that is not known.
-  private func isOfSameTime(as other: Self) -> Bool {
+  package func isOfSameTime(as other: Self) -> Bool {
     let before = other.extent.first.seconds(since: extent.last) ?? 0
     let after = extent.last.seconds(since: other.extent.last) ?? 0
     return max(before, after) <= Self.maxSecondsOfEvent

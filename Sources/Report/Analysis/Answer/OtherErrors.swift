@@ -45,6 +45,8 @@ struct OtherErrors {
     let shown = faults[0].errors.first
     if let shown, entry.id != nil, entry.service == shown.service {
       return entry.extent.last.record > shown.extent.first.record
+        || entry.status == .current && entry.extent.last.time != nil
+          && entry.isOfSameTime(as: shown)
     }
     guard entry.status != .current else { return true }
     guard let start = shown?.extent.first.time ?? report.assessment.incidents.first?.since,
@@ -53,13 +55,13 @@ struct OtherErrors {
     return entry.id != nil && entry.extent.count > 1 && last > start
   }
 
-  /// Whether it came last in an incident or an interruption that is over.
+  /// Whether it has not come since the last incident ended, or came last in an interruption.
   private func endedWithIncident(_ entry: ErrorList.Entry) -> Bool {
-    let time = entry.extent.last.time
-    return (report.assessment.recovered + report.assessment.interruptions).contains { incident in
-      guard let time, let first = incident.since, let last = incident.until else { return false }
-      return min(time.seconds(since: first), last.seconds(since: time)) >= -1
+    let assessment = report.assessment
+    guard let time = entry.extent.last.time else { return !assessment.recovered.isEmpty }
+    return assessment.recovered.compactMap(\.until).contains { end in time.seconds(since: end) <= 1
     }
+      || assessment.interruptions.contains { $0.outage?.overlaps(time, time, within: 1) == true }
   }
 
   /// Whether a quote has its text, or the size of an incident counts these failed responses.
@@ -69,11 +71,8 @@ struct OtherErrors {
     let texts = notes + quotes.map(\.evidence.text) + quotes.compactMap(\.details)
     if texts.contains(where: { text in text.hasSuffix(entry.error.text) }) { return true }
     guard entry.responseStatus != nil else { return false }
-    let time = entry.extent.last.time
-    let isCounted = faults.contains { fault in
+    return faults.contains { fault in
       fault.services.contains(entry.service) && (fault.countedWork != nil || fault.errors.isEmpty)
     }
-    return isCounted
-      || report.assessment.recovered.contains { $0.outage?.overlaps(time, time, within: 1) == true }
   }
 }

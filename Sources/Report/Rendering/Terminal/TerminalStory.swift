@@ -92,7 +92,8 @@ struct TerminalStory {
     let hasRemark = rows.contains { row in
       row.hasRemark
         && !notes.contains { note in
-          row.line.map(ErrorWords.init)?.sharesReason(with: ErrorWords(note)) == true
+          row.line.map(ErrorWords.init)?.sharesReason(with: ErrorWords(note), atSameMoments: true)
+            == true
         }
     }
     guard hasRemark || events.contains(where: { $0.outage != nil }) else { return false }
