@@ -3,17 +3,9 @@ import Rules
 
 extension LineClassifier {
   /// The ready lines of a program that listens only on loopback.
-  ///
-  /// There are none if any ready line has a wildcard: `Uvicorn running on http://0.0.0.0:8000`.
   func loopbackListeners(_ activity: Activity) -> [ClassifiedLine] {
-    let open = ["0.0.0.0", "[::]", "*:", ":::"]
-    let ready = activity.readyLines
-    // Flask puts a warning below its line about all addresses, which makes that record a suspect.
-    let announced = ready + activity.suspects.filter { line in isReady(line.messageText) }
-    if announced.contains(where: { line in open.contains(where: line.messageText.contains) }) {
-      return []
-    }
-    return ready.flatMap(lines).filter {
+    guard !listensOnAllAddresses(activity) else { return [] }
+    return activity.readyLines.flatMap(lines).filter {
       $0.failureClass == .listensElsewhere && $0.quality >= .knownMessage
     }.map { line in
       var line = line
@@ -22,6 +14,22 @@ extension LineClassifier {
       line.recordLevel = .unknown
       return line
     }
+  }
+
+  /// The lines of some records, without the loopback address that a server lists among its others.
+  func suspectLines(of records: [CandidateLine], in activity: Activity) -> [ClassifiedLine] {
+    records.flatMap(lines(of:)).filter { line in
+      line.failureClass != .listensElsewhere || !isReady(line.messageText)
+        || !listensOnAllAddresses(activity)
+    }
+  }
+
+  /// Whether a ready line has a wildcard: `Uvicorn running on http://0.0.0.0:8000`.
+  private func listensOnAllAddresses(_ activity: Activity) -> Bool {
+    let open = ["0.0.0.0", "[::]", "*:", ":::"]
+    // Flask puts a warning below its line about all addresses, which makes that record a suspect.
+    let ready = activity.readyLines + activity.suspects.filter { line in isReady(line.messageText) }
+    return ready.contains { line in open.contains(where: line.messageText.contains) }
   }
 
   /// The last line that shows the program to be ready.

@@ -66,7 +66,7 @@ package struct LogAnalysis: Sendable {
     log.firstReady = ready.map { Moment(record: $0.first, time: $0.firstTime ?? $0.time) }
     (log.successes, log.probes) = (requests.successes, requests.probes)
     log.lastServerError = activity.failures.kept.last.map { burst in Moment(burst.last) }
-    let lines = suspects.flatMap(classifier.lines)
+    let lines = classifier.suspectLines(of: suspects, in: activity)
     // A line that each run writes once repeats too, but is no work.
     let lastExit = activity.ends.last { $0.record < activity.records }?.record ?? 0
     if let line = WorkHistory(activity).lastTaskLine(after: lastExit),
