@@ -124,8 +124,14 @@ extension SecretScanner {
     guard end >= range.upperBound || bytes.at(end).isOne(of: ",;)"), let last = path.last else {
       return false
     }
+    // A keyword argument gets a constant: `client(secret_access_key=AWS_SECRET_KEY)`.
+    let isConstant =
+      bytes.at(end).isOne(of: ",)") && !bytes[assignment.name.range].contains(where: \.isUpper)
+      && last.allSatisfy { byte in byte.isUpper || byte == UInt8(ascii: "_") }
+      && last.contains(UInt8(ascii: "_")) && SecretNames.hint(of: last) != nil
     let isArgument =
-      bytes.at(end).isOne(of: ",)") && last.elementsEqual(bytes[assignment.name.range])
+      isConstant
+      || bytes.at(end).isOne(of: ",)") && last.elementsEqual(bytes[assignment.name.range])
     let isMember =
       isSpaced
       && bytes.has(oneOf: ["self.", "this."], before: assignment.name.range.lowerBound + 5)

@@ -59,8 +59,8 @@ struct OtherErrors {
   private func endedWithIncident(_ entry: ErrorList.Entry) -> Bool {
     let assessment = report.assessment
     guard let time = entry.extent.last.time else { return !assessment.recovered.isEmpty }
-    return assessment.recovered.compactMap(\.until).contains { end in time.seconds(since: end) <= 1
-    }
+    let end = assessment.recovered.compactMap(\.until).max()
+    return end.map(time.seconds(since:)) ?? .infinity <= 1
       || assessment.interruptions.contains { $0.outage?.overlaps(time, time, within: 1) == true }
   }
 
