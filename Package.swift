@@ -333,8 +333,8 @@ let package = Package(
     tests(
       "Causes/RemediesTests",
       [
-        "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
-        "Findings",
+        "Builds", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis",
+        "Docker", "Findings",
         "Remedies", "StackModel", "YAML",
       ]),
     tests(

@@ -30,6 +30,8 @@
   summary: A file or an image differs from the last state in which the service worked
 - id: compose/image-upgraded
   summary: The failure began when the service got another version of its image
+- id: compose/packages-updated
+  summary: A rebuild gave the service other versions of its packages or its runtime
 - id: reading/process-stopped
   summary: A signal has stopped a process, while the engine lists it as running
   class: peer-unreachable

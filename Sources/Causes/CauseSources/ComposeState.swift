@@ -20,6 +20,7 @@ package enum ComposeState: String, ObservedCause {
   case jobFailed = "compose/job-failed"
   case changed = "compose/changed"
   case upgraded = "compose/image-upgraded"
+  case rebuilt = "compose/packages-updated"
 
   /// The row of the table in which the state competes with other causes.
   fileprivate var ground: CauseGround {
@@ -30,6 +31,7 @@ package enum ComposeState: String, ObservedCause {
     case .orphan: .portHolder
     case .changed: .change
     case .upgraded: .upgrade
+    case .rebuilt: .rebuild
     case .jobFailed: .failedJob
     default: .noContainer
     }
@@ -60,8 +62,8 @@ extension Candidate {
       state.ground, link: link, state.rawValue, title, service: service, confidence: confidence,
       failureClass: failureClass)
     cause.explanation = state.summary + "."
-    // An upgrade is inferred, so a report shows the lines that speak for it.
-    cause.isComposeState = state != .upgraded
+    // An update is inferred, so a report shows the lines that speak for it.
+    cause.isComposeState = state != .upgraded && state != .rebuilt
   }
 
   /// A state that causes no failure, with the command that ends it.

@@ -17,7 +17,7 @@ extension ObservedStack {
     sources += [FailedBuildCause(stack: stack), ProjectFileCauses(stack: stack)]
     sources += [ExitedServers(stack: stack), ClosedFolders(stack: stack)]
     sources += [MissingEnvironment(stack: stack), SkippedInitScripts(stack: stack)]
-    sources.append(MissingTables(stack: stack))
+    sources += [MissingTables(stack: stack), UpdatedPackages(stack: stack)]
     guard let project = stack.project else { return sources }
     sources.append(AbsentPeer(stack: stack, project: project))
     sources += project.services.prefix(256).compactMap { PendingEdits(of: $0, in: project, stack) }

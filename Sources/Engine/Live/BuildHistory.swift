@@ -68,8 +68,26 @@ package struct BuildHistory: Sendable {
   }
 
   /// What the steps of a build printed; empty if that cannot be read.
-  package func log(of entry: Entry) -> [UInt8] {
-    outputs(of: [["history", "logs", "--progress", "plain", entry.id]], errors: .joined)[0] ?? []
+  package func log(of entry: Entry) -> [UInt8] { logs(of: [entry])[0] ?? [] }
+
+  /// The records of some builds with what their steps printed, asked for side by side.
+  package func recordsWithLogs(of entries: [Entry]) -> [(record: Record, log: [UInt8])] {
+    let logs = Background { entries.isEmpty ? [] : self.logs(of: entries) }
+    let records = records(of: entries)
+    return zip(entries, logs.value).compactMap { entry, log in
+      records.first { record in record.entry == entry }.map { record in (record, log ?? []) }
+    }
+  }
+
+  /// Parts of the images that builds have made; the history keeps them after an image is deleted.
+  package func attachments(_ parts: [(entry: Entry, digest: String)]) -> [[UInt8]?] {
+    outputs(
+      of: parts.map { entry, digest in ["history", "inspect", "attachment", entry.id, digest] })
+  }
+
+  private func logs(of entries: [Entry]) -> [[UInt8]?] {
+    let commands = entries.map { entry in ["history", "logs", "--progress", "plain", entry.id] }
+    return outputs(of: commands, errors: .joined)
   }
 
   /// The commands of the history start a builder that is stopped, and a report must start nothing.

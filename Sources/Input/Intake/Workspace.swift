@@ -73,6 +73,10 @@ package struct Workspace: Codable, Equatable, Sendable {
     /// For a container in trouble: the past of its image, and the project files that its log names.
     package var imageHistory: ImageHistory?
     package var namedFiles: [String]?
+    /// For a failing service or build: the versions that its last rebuild has changed.
+    package var rebuild: ImageHistory.Rebuild?
+    /// Whether the work that fails now has succeeded in the present container.
+    package var hasSucceeded: Bool?
     /// The logged paths that its mounts lack, each with the file of that name in another mount.
     package var misplacedFiles: [String: String]?
     /// For a build or a failed import: the manifests, and a file of each own module that it misses.

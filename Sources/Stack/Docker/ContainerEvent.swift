@@ -25,6 +25,8 @@ package struct ContainerEvent: Equatable, Sendable {
   package var image = ""
   /// The image's id as compose labels it; nil if unknown.
   package var composeImageID: String?
+  /// The version in the labels of its image.
+  package var imageVersion: String?
   /// The network's name, of network events.
   var network = ""
   package var exitCode: Int?
@@ -202,6 +204,9 @@ package struct ContainerEvent: Equatable, Sendable {
       || attributes["com.docker.compose.hook"] != nil
     service = isOneOff ? name : attributes["com.docker.compose.service"] ?? name
     project = attributes["com.docker.compose.project"]
+    imageVersion = attributes["image"].flatMap { image in
+      ImageVersion.of(image, labels: attributes, variables: [])
+    }
     image = attributes["image"] ?? ""
     composeImageID = attributes[Self.imageLabel]
     exitCode = attributes["exitCode"].flatMap(Int.init)

@@ -67,10 +67,21 @@ def same_tag() -> None:
             assert text in report, report
         stack.run("$LT collect -o ../bundle.tar.gz")
         assert "from 1.4.0 to 2.0.0" in stack.run("$LT ../bundle.tar.gz", status=1)
+        assert "needs a backup" in report and "sha256:" not in report, report
+
+
+def without_data() -> None:
+    with new_stack("no-data") as stack:
+        compose = COMPOSE.replace(", data:/data", "")
+        stack.compose.write_text(compose.format(image=stack.image))
+        stack.release("1.4.0", WORKS)
+        stack.start()
+        stack.release("2.0.0", REFUSES)
+        report = stack.crash()
         # Without the prefix, some ids are numbers in YAML.
         pin = re.search(r"with image: (\S*sha256:\w+)", report)
         assert pin, report
-        stack.compose.write_text(COMPOSE.format(image=pin[1]))
+        stack.compose.write_text(compose.format(image=pin[1]))
         stack.start()
 
 
@@ -92,4 +103,4 @@ def piped() -> None:
 
 if __name__ == "__main__":
     require_images()
-    sys.exit(run_cases({"same-tag": same_tag, "first-start": first_start, "piped": piped}, sys.argv[2:]))
+    sys.exit(run_cases({"same-tag": same_tag, "without-data": without_data, "first-start": first_start, "piped": piped}, sys.argv[2:]))

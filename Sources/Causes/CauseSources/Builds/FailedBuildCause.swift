@@ -64,6 +64,9 @@ struct FailedBuildCause: CauseSource {
     }
     let byHand = candidate.rule?.fix == nil ? nil : FileCorrection("Correct the failed step")
     candidate.repair = Self.repair(diagnosis.correction ?? byHand, of: diagnosis.service)
+    if let service = diagnosis.service {
+      UpdatedPackages(stack: stack).explain(&candidate, ofBuildOf: service)
+    }
     return candidate
   }
 

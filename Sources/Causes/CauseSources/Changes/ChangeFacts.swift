@@ -11,10 +11,13 @@ struct ChangeFacts {
   }
 
   let change: Difference.Change
-  private let failure: FailureContext
+  let failure: FailureContext
+  /// Nil for a change that the user wrote.
+  let update: Update?
   private let errorWords: Set<String>
 
-  init(_ change: Difference.Change, _ failure: FailureContext) {
+  init(_ change: Difference.Change, _ failure: FailureContext, update: Update? = nil) {
+    self.update = update
     self.change = change
     self.failure = failure
     errorWords = Difference.words(in: failure.error)

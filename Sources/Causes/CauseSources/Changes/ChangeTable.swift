@@ -20,7 +20,39 @@ enum ChangeTable {
     let holds: (ChangeFacts) -> Bool
   }
 
-  static var rows: [Row] {
+  static var rows: [Row] { rowsOfUpdates + rowsOfEdits }
+
+  /// Every rebuild changes some packages, so all other explanations come first.
+  private static var rowsOfUpdates: [Row] {
+    func row(_ name: String, _ relation: Relation, _ holds: @escaping (ChangeFacts, Update) -> Bool)
+      -> Row
+    {
+      Row(name: name, relation: relation) { facts in facts.update.map { holds(facts, $0) } ?? false
+      }
+    }
+    return [
+      // The disk is full.
+      row("update-of-other-fault", .unrelated) { facts, _ in !facts.mayFollowFromUpdate },
+      // The driver was updated, and the database is stopped.
+      row("update-beside-down-server", .unrelated) { facts, _ in facts.failure.hasDownServer },
+      // The user pulled a new image because the service was crashing.
+      row("update-after-error", .unrelated) { facts, _ in facts.isErrorOlderThanUpdate },
+      // The route was served with the new version, and fails now.
+      row("update-has-worked", .unrelated) { facts, _ in facts.hasWorkedWithUpdate },
+      // The user's new call fails inside a framework that the same rebuild has updated.
+      row("update-beside-edit", .hint) { _, update in update.isBesideEdit },
+      // The trace ends in a package that has a new version.
+      row("update-named", .linked(.named)) { _, update in !update.suspects.all.isEmpty },
+      // A new image replaces the whole program; a rebuild needs the proof that the former one worked.
+      row("update", .linked(.followsChange)) { facts, update in
+        update.image != nil || facts.hasFailingWorkWorked
+      },
+      // The application's own code fails, and nobody has seen it work.
+      row("update-unnamed", .hint) { _, _ in true },
+    ]
+  }
+
+  private static var rowsOfEdits: [Row] {
     [
       // `fix --apply` corrected a port.
       Row(name: "own-repair", relation: .unrelated) { $0.change.isOwn == true },

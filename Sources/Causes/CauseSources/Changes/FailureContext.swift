@@ -42,6 +42,11 @@ struct FailureContext {
   var refusedSince: Timestamp?
   /// Whether it logs why it fails, and that reason is not an unreachable service.
   var statesOwnReason: Bool = false
+  /// For an update: the class of the failure, whether a service that it needs is down, and whether
+  /// a container with the former version had failed too.
+  var failureClass: FailureClass?
+  var hasDownServer: Bool = false
+  var hasFailedBeforeUpdate: Bool = false
 }
 
 extension FailureContext {

@@ -32,7 +32,9 @@ package struct SuspectedChanges: CauseSource {
   package func candidates(for symptoms: [IncidentSymptoms]) -> [Candidate] {
     symptoms.compactMap { symptoms in
       let root = symptoms.root
-      let linked = suspects(of: root).filter { $0.link != nil }
+      let linked = suspects(of: root).filter { suspect in
+        suspect.link != nil && !isLeftToUpdate(suspect.change, symptoms)
+      }
       guard let first = linked.first else { return nil }
       // Where the error does not name a change, all that is known is the order of the two.
       let changes =
@@ -64,14 +66,30 @@ package struct SuspectedChanges: CauseSource {
       } else {
         candidate.repair = .reversed(trials, forward: nil)
       }
+      if linked.count == 1, first.shown.isOfImage,
+        let update = stack.update(of: first.shown.service)
+      {
+        UpgradedImages(stack: stack).describe(update, in: &candidate, as: nil)
+      }
       return candidate
     }
   }
 
+  /// Whether the sources of updates speak for a new image: they blame it, or a server is down.
+  private func isLeftToUpdate(_ change: Difference.Change, _ symptoms: IncidentSymptoms) -> Bool {
+    guard change.shown.kind == .image, change.shown.service == symptoms.root,
+      let update = stack.update(of: symptoms.root),
+      let facts = ChangeFacts(update, beside: symptoms, in: stack)
+    else { return false }
+    if case .linked = ChangeTable.row(for: facts).relation { return true }
+    return facts.failure.hasDownServer
+  }
+
   /// What to do about a change that is not reverted.
   private func advice(on change: RecentChange, heldBy hold: Difference.RevertObstacle?) -> Remedy {
-    if change.isOfImage {
-      return stack.advice.adapt(nil, orPin: nil, former: "the former one", mayHaveData: true)
+    if change.isOfImage, stack.publishedImage(of: change.service) != nil {
+      return UpgradedImages(stack: stack).advice(
+        on: stack.update(of: change.service)?.image, of: change.service, adapting: nil)
     }
     return hold == .protection
       ? stack.advice.adaptClients(of: change.service, to: change.place)

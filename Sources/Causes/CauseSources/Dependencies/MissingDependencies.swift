@@ -64,6 +64,11 @@ struct MissingDependencies: CauseSource {
     candidate.cause.objects = failed.module.map { [$0] } ?? line.objects
     candidate.quote(line.evidence)
     candidate.advise(advice.remedy)
+    if case .otherVersion(let other) = fault, other.installed != nil,
+      stack.workspace?.services[line.service]?.rebuild == nil
+    {
+      candidate.cause.facts = ["Only the present version is known."]
+    }
     candidate.hasGeneralAdvice = manifest == nil && failed.member != nil
     if case .notListed(let path, isInstalled: true) = fault, mount == nil,
       let edit = adding(failed, to: path, at: line)

@@ -1,4 +1,5 @@
 import Basics
+import BuiltInPatterns
 import ComposeFile
 package import Diagnosis
 import Docker
@@ -14,50 +15,69 @@ package struct UpgradedImages: CauseSource {
 
   package init(stack: ObservedStack) { self.stack = stack }
 
-  /// A version that has worked for so many seconds did not fail of its arrival.
-  private static let maxDelay = 600.0
-
   package func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
     incidents.compactMap { symptoms in
       let (root, line) = (symptoms.root, stack.decisive[symptoms.root])
-      let failureClass = symptoms.classes.first
-      guard failureClass?.mayFollowFromUpgrade ?? true, line?.places.first?.replacement == nil,
-        stack.evidence.engine.timelines[root]?.wasStopped != true, stack.failing.contains(root)
-      else { return nil }
+      guard line?.places.first?.replacement == nil else { return nil }
       // A client logs what its upgraded server no longer accepts.
-      let isOfServer = [.protocolMismatch, .dataVersion].contains(failureClass)
-      let onset = stack.incidents.first { $0.root == root }?.since
-      for service in [root] + (isOfServer ? stack.model.dependencies(of: root).sorted() : []) {
-        guard let upgrade = stack.upgrade(of: service) else { continue }
-        let delay = upgrade.since.flatMap { onset?.seconds(since: $0) } ?? 0
-        guard (-1...Self.maxDelay).contains(delay) else { continue }
-        var candidate = candidate(upgrade, of: service, line)
-        (candidate.cause.incident, candidate.cause.failureClass) = (root, failureClass)
+      let isOfServer = [.protocolMismatch, .dataVersion].contains(symptoms.classes.first)
+      let services = [root] + (isOfServer ? stack.model.dependencies(of: root).sorted() : [])
+      return services.firstResult { service -> Candidate? in
+        guard let update = stack.update(of: service), update.image != nil,
+          let facts = ChangeFacts(update, beside: symptoms, in: stack),
+          case .linked(let link) = ChangeTable.row(for: facts).relation
+        else { return nil }
+        var candidate = Candidate(.upgraded, "", link: link, service: service, confidence: .likely)
+        describe(update, in: &candidate, as: service == root ? facts : nil)
+        candidate.cause.incident = root
+        candidate.cause.failureClass = symptoms.classes.first
+        candidate.cause.last = stack.lastError(of: service)
+        candidate.cause.imageNote =
+          candidate.namesBothVersions
+          ? "this tag now points to a different version" : "this image is newer than the service"
+        candidate.cause.objects = line?.objects ?? []
+        candidate.quote(line?.evidence)
+        let setting = line?.places.first { $0.isWrong }?.location
+        candidate.advise(advice(on: update.image, of: service, adapting: setting))
         return candidate
       }
-      return nil
     }
   }
 
-  private func candidate(_ upgrade: Upgrade, of service: String, _ line: DecisiveLine?) -> Candidate
-  {
-    let versions = (upgrade.from.map { "from \($0) " } ?? "") + "to \(upgrade.to)"
-    var candidate = Candidate(
-      .upgraded, "The update \(versions) broke it", link: .followsChange, service: service,
-      confidence: .likely)
-    candidate.cause.last = stack.lastError(of: service)
-    candidate.cause.imageNote = "this tag now points to a different version"
-    candidate.cause.objects = line?.objects ?? []
-    candidate.quote(line?.evidence)
-    let setting = line?.places.first { $0.isWrong }?.location
-    let mounts = stack.known[service]?.mounts ?? []
-    let mayHaveData =
-      stack.container(of: service) == nil || mounts.contains { !$0.isReadOnly }
-      || !stack.model.dependencies(of: service).isEmpty
-    candidate.advise(
-      stack.advice.adapt(
-        setting, orPin: upgrade.pin, former: upgrade.from, mayHaveData: mayHaveData))
-    return candidate
+  /// Gives a cause the versions of an image, the time of its arrival and the address of its releases.
+  ///
+  /// With the `facts` of the service's own failure, the cause may be confirmed.
+  func describe(_ update: Update, in candidate: inout Candidate, as facts: ChangeFacts?) {
+    guard let image = update.image else { return }
+    let arrival =
+      update.arrived.map { time in "The image arrived \(stack.phrase(for: time))." }
+      ?? update.since.map { time in "It was deployed \(stack.phrase(for: time))." }
+    var sentences = [arrival].compactMap(\.self)
+    if let from = image.from {
+      let versions =
+        from == image.to ? "to another build of \(from)" : "from \(from) to \(image.to)"
+      candidate.namesBothVersions = true
+      candidate.cause.title = "The update \(versions) broke it"
+      if let facts, facts.hasFailingWorkWorked || facts.hasCrashed && image.hasFormerRun {
+        candidate.cause.title = "\(update.service) \(facts.state) since its update \(versions)"
+        candidate.cause.confidence = .confirmed
+      }
+    } else {
+      candidate.cause.title = "The present image (\(image.to)) is the cause"
+      sentences.append("Only the present version is known.")
+    }
+    let container = stack.container(of: update.service)
+    let name = container?.image ?? stack.project?[service: update.service]?.image?.value
+    if let name, let repository = SourceRepository(image: name, labels: container?.labels ?? [:]) {
+      sentences.append("Release notes: \(repository.releases)")
+    }
+    candidate.cause.facts += [sentences.joined(separator: " ")].filter { text in !text.isEmpty }
+  }
+
+  func advice(on image: Update.Image?, of service: String, adapting setting: String?) -> Remedy {
+    stack.advice.adapt(
+      setting, from: image?.from, pin: image?.pin,
+      mayHaveData: stack.mayHoldData(service))
   }
 
   /// A sentence for an unknown option beside a tag that moves, where nothing proves an upgrade.
@@ -75,14 +95,5 @@ package struct UpgradedImages: CauseSource {
     else { return nil }
     return "If this setting worked before, the tag \(image.tag ?? "latest") has moved to a version "
       + "without it. Adapt the setting, or back up the data and pin the former version."
-  }
-}
-
-extension FailureClass {
-  /// Whether another version of a program may fail in this way with the same settings and data.
-  fileprivate var mayFollowFromUpgrade: Bool {
-    mayLieInSource
-      || [.settingInvalid, .settingMissing, .dataVersion, .wrongPlatform, .protocolMismatch]
-        .contains(self)
   }
 }

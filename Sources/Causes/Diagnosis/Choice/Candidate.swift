@@ -40,6 +40,8 @@ package struct Candidate {
   @Indirect package var rule: RuleAdvice?
   /// Whether its repair is the same for many errors, so that the rule for this one says more.
   package var hasGeneralAdvice: Bool = false
+  /// Whether its title has the versions before and after an update, which no cause file knows.
+  package var namesBothVersions: Bool = false
   /// The finding that a report lists only if the candidate is chosen.
   @Indirect package var finding: Finding?
   /// What a report lists if the candidate is not chosen.

@@ -31,6 +31,8 @@ package enum CauseGround: String, CaseIterable, Sendable {
   case mismatch
   /// The failure began with another version of the image.
   case upgrade
+  /// The failure began with the versions that a rebuild installed.
+  case rebuild
   /// The manifest, the build or a mount shows why an import fails.
   case dependency
   /// The project has the template or the command for what a first start lacks.
@@ -157,19 +159,28 @@ enum CauseTable {
         yields: { own, lower in
           own.link == .brokenConnection && lower.isOfFile && !own.explains.contains(lower.cause.id)
         }, replaces: { $1.ground != .causeFile || $0.explains.contains($1.cause.id) })
-    // A cause file knows more, unless it only says that the settings are refused.
+    // A cause file knows more, unless it only says that the settings are refused. It keeps its name
+    // and its repair under the title of the update.
     case .upgrade:
       CauseRow(
-        yields: { _, lower in
-          lower.cause.group == .weaviate || lower.restsOnFiles
-            || lower.ground == .causeFile && lower.cause.failureClass != .settingInvalid
+        yields: { own, lower in
+          lower.cause.group == .weaviate
+            || lower.restsOnFiles && lower.cause.failureClass != .dataVersion
+            || lower.knowsMoreThanUpdate && !own.namesBothVersions
         },
         inherit: { own, replaced in
+          guard !replaced.knowsMoreThanUpdate else { return own.lendTitle(to: replaced) }
           let findings = replaced.text?.findings(replaced.cause.supporting) ?? []
           own.cause.facts += findings.flatMap { $0.values["fix"] ?? [] }.filter {
             !$0.contains("{")
           }
         })
+    // A package that the error does not point to explains only what nothing else does.
+    case .rebuild:
+      CauseRow(yields: { own, lower in
+        lower.restsOnFiles || lower.explainsFailure(without: own)
+          || own.link != .named && lower.ground != .lastResort && !lower.isMereCrash
+      })
     // The cause files know an own module's path in the container, and the edit that uncovers packages.
     case .dependency:
       CauseRow(yields: { own, lower in
@@ -297,6 +308,19 @@ extension Candidate {
     cause.supporting = other.cause.supporting
     cause.objects = other.cause.objects
     finding = nil
+  }
+
+  fileprivate var knowsMoreThanUpdate: Bool {
+    ground == .causeFile && cause.failureClass != .settingInvalid
+  }
+
+  /// Becomes another candidate, whose title is then the first of the facts.
+  fileprivate mutating func lendTitle(to other: Candidate) {
+    let own = cause
+    self = other
+    cause.facts = [other.cause.title + "."] + own.facts + other.cause.facts
+    cause.title = own.title
+    cause.confidence = max(own.confidence, other.cause.confidence)
   }
 
   /// Takes the id and the repair of the cause file for the same error of Docker.

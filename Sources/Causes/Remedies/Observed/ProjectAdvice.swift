@@ -203,16 +203,22 @@ package struct ProjectAdvice {
         ? "A restart loses what \(service) has written to the old \(file)." : nil)
   }
 
-  /// `pin` is what `image:` needs to run the `former` version.
-  package func adapt(_ setting: String?, orPin pin: String?, former: String?, mayHaveData: Bool)
-    -> Remedy
-  {
-    let back =
-      pin.map { "pin the former one with image: \($0)" }
-      ?? "set image: to the tag or digest of \(former ?? "the version that wrote the data")"
-    let task =
-      "Adapt \(setting ?? "the settings") to the new version (see its release notes), or \(back)"
-    return Remedy([Remedy.Step(task)], danger: mayHaveData ? Self.olderImageDanger : nil)
+  /// The advice after an update of an image; `pin` is what `image:` needs to run the former one.
+  ///
+  /// That is offered only to a service without data.
+  package func adapt(
+    _ setting: String?, from former: String?, pin: String?, mayHaveData: Bool
+  ) -> Remedy {
+    let task = "Adapt \(setting ?? "the settings") to the new version (see its release notes)"
+    guard mayHaveData else {
+      let back = pin.map { image in ", or pin the former one with image: \(image)" }
+      return Remedy(task + (back ?? ""))
+    }
+    let danger = """
+      The new version may have migrated the data, and an older one may then damage it. A safe way \
+      back needs a backup from before the update, and the image of \(former ?? "the version that wrote it").
+      """
+    return Remedy([Remedy.Step(task)], danger: danger)
   }
 
   // MARK: Versions

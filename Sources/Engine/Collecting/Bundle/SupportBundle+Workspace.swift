@@ -66,10 +66,11 @@ extension SupportBundle {
         sourceFolder = LocalProject(
           folder: local.folder.path, building: local.project, source.environment)
       }
-      let survey = WorkspaceSurvey(
+      var survey = WorkspaceSurvey(
         source: source, project: local.project, folder: local.folder, containers: inspections,
         images: local.images, ports: PortHolders(containers: all, isLocal: isLocal), logs: logs
       )
+      survey.findPackages()
       workspace = survey.workspace(workspace)
       buildFiles = workspace.addBuilds(of: local.project, in: local.folder)
       let setup = SetupSurvey(
@@ -79,17 +80,19 @@ extension SupportBundle {
       let failedBuilds = FailedBuildStore(of: local.folder.path, source.environment)
       if local.images.ids != nil { failedBuilds?.forgetBuilt(in: local.project, workspace) }
       let recorded = RecordedBuildFailure(survey: survey, workspace: workspace)
-      if let output = recorded.member(among: local.builds.value)
-        ?? failedBuilds?.member(for: local.project, workspace)
-      {
+        .found(among: local.builds.value)
+      if let output = recorded?.member ?? failedBuilds?.member(for: local.project, workspace) {
         buildFiles.append(output)
       }
       if isRedacted {
         let cut = Stack(local.project).cutPasswords.map(\.location)
         workspace.cutAtDollar = cut.isEmpty ? nil : cut
       }
-      memory = StackMemory(survey, workspace, rules: knowledge?.value.index)
-      workspace.difference = memory?.difference
+      let memory = StackMemory(survey, workspace, rules: knowledge?.value.index)
+      self.memory = memory
+      workspace.difference = memory.difference
+      buildFiles += UpdateSurvey(survey: survey, memory: memory, builds: local.builds.value)
+        .members(addingTo: &workspace, failedBuild: recorded?.record)
     }
     return buildFiles + [Self.member(workspace)]
   }

@@ -1,3 +1,4 @@
+import Docker
 import Findings
 
 /// The files, image and behaviour of one service at a time when nothing was wrong with it.
@@ -22,6 +23,9 @@ struct GoodState: Codable, Equatable, Sendable {
   var hasEnded: Bool?
   /// For each service that was seen to fail since, the changes that the stack had at that time.
   var failures: [String: Set<UInt64>]?
+  /// The version of a published image, or the packages of a built one; nil where that is not known.
+  var version: String?
+  var contents: ImageContents?
 }
 
 /// The good states of one project's services; one file of the store.

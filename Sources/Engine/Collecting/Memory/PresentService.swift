@@ -65,6 +65,10 @@ struct PresentService {
       mounts: container.mounts.filter(\.isWritable).map(\.identity),
       behaviour: UsualActivity(log.filter { $0.time.seconds(since: start) > -1 }, now: now),
       firstSeen: now, lastSeen: now, isProven: false, hasEnded: !container.state.isRunning)
+    guard service.build == nil else { return }
+    state.version =
+      ImageVersion.of(container.image, labels: container.labels, variables: container.environment)
+      ?? ImageReference(container.image).version
   }
 
   /// The resolved settings as `path=value`, with those of the networks and volumes that it names.
@@ -149,8 +153,10 @@ struct PresentService {
     if isNewImage, good.image == state.image, !changes.contains(where: { $0.hold == .source }) {
       let old = EngineImages.bareID(good.imageID[...]).prefix(12)
       let gone = survey.hasImage(good.imageID) ? "" : ", which is gone"
+      let former = good.version == state.version ? nil : good.version
       let shown = RecentChange(
-        service: name, kind: .image, name: "\(state.image) (before: \(old)\(gone))",
+        service: name, kind: .image,
+        name: "\(state.image) (before: \(former ?? String(old))\(gone))",
         time: container.created ?? started)
       var change = Difference.Change(shown, effective: shown.time)
       change.hold = !state.mounts.isEmpty ? .imageWithData : gone.isEmpty ? .sameTag : .imageGone

@@ -11,6 +11,14 @@ struct StackMemory: Sendable {
   private(set) var difference = Difference()
   /// The earlier texts of the changed files, with their secrets.
   private(set) var formerTexts: [String] = []
+  /// The end of each service's log.
+  private(set) var logs: [String: RecentLog] = [:]
+  /// The good states that had another image, and whether each of their files has been edited since.
+  private(set) var formerImages: [String: GoodState] = [:]
+  private(set) var editedFiles: [String: [String: Bool]] = [:]
+  /// The services that have worked with their present image before another change.
+  private(set) var unchangedImages: Set<String> = []
+  private let packages: [String: ContainerPackages]
   private var store: MemoryStore?
   private var memory: ProjectMemory
   private var notes: [String] = []
@@ -31,20 +39,28 @@ struct StackMemory: Sendable {
   ) {
     memory = ProjectMemory(
       project: survey.containers.first?.project ?? "", folder: survey.folder.path)
+    packages = survey.packages
     store = MemoryStore.active(survey.source.environment)
     load()
+    for service in survey.services {
+      logs[service.name] = survey.container(of: service.name).map { container in
+        RecentLog(survey.logs[container.id] ?? [], rules)
+      }
+    }
     let comparison = FileComparison(survey.project, survey.folder)
     let git = GitHistory(survey.folder, survey.source.environment)
     guard store != nil || git != nil else { return }
-    var services = survey.services.compactMap { service in
-      survey.container(of: service.name).map { container in
-        PresentService(
-          service, container, workspace.services[service.name], survey, comparison,
-          log: RecentLog(survey.logs[container.id] ?? [], rules), now: now)
+    var services = survey.services.compactMap { [logs] service -> PresentService? in
+      guard let container = survey.container(of: service.name), let log = logs[service.name] else {
+        return nil
       }
+      return PresentService(
+        service, container, workspace.services[service.name], survey, comparison, log: log, now: now
+      )
     }
     for service in services {
       compare(service, git, now: now)
+      noteFormerImage(of: service)
       for (path, key) in service.state.files { texts[key] = comparison.text(of: path) }
     }
     // A part of a stack does not show whether its clients work.
@@ -120,6 +136,26 @@ struct StackMemory: Sendable {
       change.shown.hasWorkedSince =
         change.isProven || state.isProven || late.contains(where: \.isSuccess)
       difference.changes.append(change)
+    }
+  }
+
+  private mutating func noteFormerImage(of service: PresentService) {
+    guard let good = memory.states(of: service.name, around: service.state.identity).before else {
+      return
+    }
+    guard good.imageContent != service.state.imageContent else {
+      if good.isProven { unchangedImages.insert(service.name) }
+      return
+    }
+    formerImages[service.name] = good
+    let changed = difference.changes.map(\.shown).filter { change in change.service == service.name
+    }
+    for file in service.files where good.files[file.path] != nil {
+      // A compose file also has the settings of the other services.
+      let isOfOthers =
+        file.role == .settings && !changed.isEmpty && !changed.map(\.name).contains(file.path)
+      let isEdited = good.files[file.path] != service.state.files[file.path] && !isOfOthers
+      editedFiles[service.name, default: [:]][file.path] = isEdited
     }
   }
 
@@ -227,9 +263,13 @@ struct StackMemory: Sendable {
     var new = memory
     for name in working {
       // Beside a fault, a changed service may be its cause.
-      guard let state = present[name],
+      guard var state = present[name],
         isWell || state.isProven && memory.services[name] == nil
       else { continue }
+      // The packages are read once for each image.
+      let same = memory.services[name]?.last { known in known.imageContent == state.imageContent }
+      state.contents = same?.contents ?? (store == nil ? nil : packages[name]?.contents)
+      state.contents?.users = nil
       new.add(state, of: name)
     }
     let open = Set(difference.changes.filter { !$0.isProven }.map(\.identity))

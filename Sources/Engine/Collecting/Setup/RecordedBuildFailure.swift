@@ -26,15 +26,19 @@ struct RecordedBuildFailure {
     BuildHistory(survey.source.program, environment: survey.source.environment)
   }
 
-  /// The output of that build, as Compose has printed it.
-  func member(among entries: [BuildHistory.Entry]) -> CollectedStack.Member? {
+  /// That build, and its output as Compose has printed it.
+  func found(among entries: [BuildHistory.Entry])
+    -> (record: BuildHistory.Record, member: CollectedStack.Member)?
+  {
     guard workspace.site?.hasFiles != false, entries.contains(where: \.hasError) else { return nil }
     let services = survey.services.filter { service in
       service.build != nil && workspace.coversBuild(of: service.name, in: project)
     }
     let records = history.records(of: suspects(among: entries, for: services))
     return services.firstResult { service in
-      let own = records.filter { record in record.status != .cancelled && isOf(service, record) }
+      let own = records.filter { record in
+        record.status != .cancelled && builds(of: service).owns(record)
+      }
       guard let last = own.first, last.status == .failed, hasSameSettings(service, as: last),
         workspace.hasNoImage(
           of: service.name, after: last.entry.started, in: project, named: projectName,
@@ -42,8 +46,9 @@ struct RecordedBuildFailure {
         !isRepeated(last, of: service, among: entries),
         case let output = output(of: last), !hasNewerFiles(service, than: last, printing: output)
       else { return nil }
-      return CollectedStack.Member(
+      let member = CollectedStack.Member(
         name: Evidence.rememberedBuild, bytes: Array(output.utf8), content: .kind(.composeOutput))
+      return (last, member)
     }
   }
 
@@ -62,7 +67,7 @@ struct RecordedBuildFailure {
     }
     guard let earliest = starts.min() else { return [] }
     let failed = entries.filter { entry in entry.hasError && entry.started > earliest }
-    let names = services.compactMap { service in context(of: service)?.lastPathPart }
+    let names = services.compactMap { service in builds(of: service).context?.lastPathPart }
     let named = failed.filter { entry in names.contains(where: entry.name.containsBytes) }
     let chosen = (named + failed).distinct(by: \.id).prefix(Self.maxInspected)
     return failed.filter(chosen.contains)
@@ -75,28 +80,14 @@ struct RecordedBuildFailure {
     let later = entries.filter { entry in
       !entry.hasError && entry.name == failure.entry.name && entry.started > failure.entry.started
     }
-    return history.records(of: later.suffix(Self.maxInspected)).contains { record in
-      isOf(service, record)
-    }
+    return history.records(of: later.suffix(Self.maxInspected)).contains(
+      where: builds(of: service).owns)
   }
 
   // MARK: Whose build
 
-  /// The absolute path of a service's build context, without links.
-  private func context(of service: ComposeService) -> String? {
-    guard let build = service.build, case let written = build.context ?? ".",
-      !written.contains(":")
-    else { return nil }
-    let base = build.folder ?? project.mainFiles.first?.folderPrefix ?? ""
-    return FolderProject.resolved(
-      written.first == "/" ? written : "\(folder.path)/\(base)/\(written)")
-  }
-
-  /// A project in another folder may have the same name, so the context has to be this one too.
-  private func isOf(_ service: ComposeService, _ record: BuildHistory.Record) -> Bool {
-    guard record.service == service.name, record.project == projectName, let path = record.context
-    else { return false }
-    return FolderProject.resolved(path) == context(of: service)
+  private func builds(of service: ComposeService) -> ServiceBuilds {
+    ServiceBuilds(of: service, in: project, folder, named: projectName ?? "", history)
   }
 
   // MARK: Changes since
@@ -124,7 +115,7 @@ struct RecordedBuildFailure {
   private func hasNewerFiles(
     _ service: ComposeService, than record: BuildHistory.Record, printing output: String
   ) -> Bool {
-    guard let context = context(of: service) else { return true }
+    guard let context = builds(of: service).context else { return true }
     let name = service.build?.dockerfile ?? "Dockerfile"
     let dockerfile = name.first == "/" ? name : "\(context)/\(name)"
     let recipe = [dockerfile, dockerfile + ".dockerignore", context + "/.dockerignore"]

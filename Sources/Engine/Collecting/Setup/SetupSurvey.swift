@@ -3,6 +3,7 @@ import Builds
 import BuiltInPatterns
 import CauseSources
 import ComposeFile
+import Docker
 import FileMismatches
 import Findings
 import Health
@@ -24,6 +25,7 @@ struct SetupSurvey {
 
   private static let maxFileBytes = 64 << 10
   private static let maxSources = 300
+  private static let maxBuildLines = 5000
   private static let sampleFolders = Set(BuiltInPatterns.words("project/sample-folders"))
 
   /// Notes the facts, and returns the templates and manifests that an edit may need.
@@ -135,21 +137,23 @@ struct SetupSurvey {
     guard !imports.isEmpty, !manifests.isEmpty else { return }
     let git = GitHistory(folder, environment)
     for path in manifests { facts.manifestTimes[path] = git?.lastCommit(of: path) }
-    let logged = buildOutput().split(whereSeparator: \.isNewline).filter { line in
-      String(line).containsBytes(of: "Successfully installed ")
-    }
-    let packages =
-      engine?.installedPackages(of: service)
-      ?? logged.flatMap { line in line.split(separator: " ") }
+    let lists = engine.map { engine in [engine.packages[service]?.contents] } ?? reportedPackages
+    let packages = lists.compactMap(\.self).flatMap(\.versions.values).joined()
     for failed in imports {
-      let versions = packages.compactMap { package -> String? in
-        guard let dash = package.lastIndex(of: "-"), failed.isOf(package: String(package[..<dash]))
-        else { return nil }
-        return String(package[dash...].dropFirst().prefix(32))
-      }
+      let versions = packages.filter { name, _ in failed.isOf(package: name) }.map(\.value)
       // The builds of several services share one output.
       guard let module = failed.module, Set(versions).count == 1 else { continue }
       facts.installedVersions[service, default: [:]][module] = versions[0]
+    }
+  }
+
+  /// What each line of the build's output reports.
+  private var reportedPackages: [ImageContents?] {
+    let lines = buildOutput().split(whereSeparator: \.isNewline)
+    return lines.suffix(Self.maxBuildLines).map { line in
+      var contents = ImageContents()
+      let text = line.first == "#" ? line.split(separator: " ", maxSplits: 2).last ?? "" : line
+      return contents.take(reported: text.trimmingBlanks) ? contents : nil
     }
   }
 }

@@ -9,8 +9,6 @@ import StackModel
 
 /// What only the engine knows about a first start.
 extension WorkspaceSurvey {
-  private static let maxArchiveBytes = 96 << 20
-
   /// The end of each service's log.
   var logTails: [String: ArraySlice<UInt8>] {
     services.reduce(into: [:]) { tails, service in
@@ -62,27 +60,15 @@ extension WorkspaceSurvey {
       || (try? FileSystem.names(in: "\(folder.path)/\(source)", limit: 2))?.isEmpty == true
   }
 
-  /// The Python packages of a failed container, such as `flask-3.1.2`, from the names in its archive.
-  func installedPackages(of service: String) -> [Substring] {
-    let words = String(decoding: logTails[service] ?? [], as: UTF8.self).split(
-      whereSeparator: "\"( \n".contains)
-    guard let container = container(of: service), container.state.hasFailed,
-      let path = words.last(where: { word in word.first == "/" && word.contains("/site-packages/") }
-      ),
-      let end = path.firstRange(of: "/site-packages/")?.upperBound
-    else { return [] }
-    let archive = source.program.run(
-      ["cp", "\(container.id):\(path[..<end].dropLast())", "-"], environment: source.environment,
-      seconds: 5,
-      limit: Self.maxArchiveBytes, joinsErrors: false
-    ).output
-    return stride(from: 0, to: archive.count, by: 512).compactMap { start in
-      guard archive[start] == UInt8(ascii: "s") else { return nil }
-      let name = String(
-        decoding: archive[start...].prefix(100).prefix { byte in byte != 0 }, as: UTF8.self)
-      let parts = name.split(separator: "/")
-      guard parts.count == 2, name.hasSuffix(".dist-info/") else { return nil }
-      return parts[1].dropLast(".dist-info".count)
+  /// Prepares the reading of the packages in the containers that the project has built.
+  mutating func findPackages() {
+    let tails = logTails
+    for service in services {
+      guard let container = container(of: service.name),
+        let build = project.buildOptions(of: service).flatMap(folder.build)
+      else { continue }
+      packages[service.name] = ContainerPackages(
+        of: container, build, log: tails[service.name] ?? [], source.program)
     }
   }
 }

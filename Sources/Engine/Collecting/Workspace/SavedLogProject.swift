@@ -5,11 +5,14 @@ import ComposeFile
 import EvidenceFiles
 import FileMismatches
 package import Intake
+import Live
 import LogStream
 import Platform
 import StackModel
 
-/// Finds the project of a piped or saved log that is read in its folder; the engine is not asked.
+/// Finds the project of a piped or saved log that is read in its folder.
+///
+/// The engine is asked only for the history of a piped build that has failed.
 package struct SavedLogProject {
   private let choice: ProjectChoice?
   private let environment: [String: String]
@@ -107,7 +110,7 @@ package struct SavedLogProject {
     }
     if let project, let fit = LogFit(inputs, project, folder, trustsNames: true) {
       return files(
-        of: project, fit,
+        of: project, fit, failure: pipedTail.isEmpty ? nil : inputs.firstResult(\.file.failedBuild),
         setup: SetupSurvey(inputs, fit, project, folder, environment, pipedTail: pipedTail))
     }
     let fits = standaloneProjects(for: inputs, besides: project).compactMap { standalone in
@@ -192,9 +195,9 @@ package struct SavedLogProject {
   }
 
   /// `setup` is nil for a Dockerfile without a compose file.
-  private func files(of project: ComposeProject, _ fit: LogFit, setup: SetupSurvey?)
-    -> CollectedStack
-  {
+  private func files(
+    of project: ComposeProject, _ fit: LogFit, failure: FailedBuild? = nil, setup: SetupSurvey?
+  ) -> CollectedStack {
     var workspace = Workspace(folder: folder.path)
     workspace.isWhole = false
     workspace.isOfSavedLog = true
@@ -204,6 +207,8 @@ package struct SavedLogProject {
     var privateTexts: [String] = []
     if let setup {
       members += setup.members(addingTo: &workspace)
+      if let failure { addRebuild(ending: failure, of: project, to: &workspace) }
+      members += workspace.addManifestsOfRebuilds(in: folder, of: project)
       var files = ProjectMembers.all(of: project, folder: folder.path + "/") { name in
         folder.bytes(of: name, limit: 4 << 20).map(PlainText.utf8)
       }
@@ -221,6 +226,30 @@ package struct SavedLogProject {
     stack.project = local
     stack.formerTexts = privateTexts
     return stack
+  }
+
+  /// Compares a piped build with the one before it, if the builder has recorded the same error.
+  private func addRebuild(
+    ending failure: FailedBuild, of project: ComposeProject, to workspace: inout Workspace
+  ) {
+    guard let ending = failure.ending?.text, !ending.isEmpty else { return }
+    let history = BuildHistory(
+      LiveEvidence(environment: environment).program, environment: environment)
+    let entries = history.entries()
+    guard entries.contains(where: \.hasError) else { return }
+    let services = project.services.filter { service in
+      project.buildOptions(of: service).flatMap(folder.build).flatMap { build in
+        failure.step(in: build)
+      } != nil
+        && failure.service ?? service.name == service.name
+    }
+    for service in services.prefix(2) {
+      let builds = ServiceBuilds(of: service, in: project, folder, named: nil, history)
+      workspace.services[service.name]?.rebuild = RebuildSearch(service, project, folder, builds)
+        .ofFailure(among: entries) { record in
+          !record.error.isEmpty && (ending.contains(record.error) || record.error.contains(ending))
+        }
+    }
   }
 }
 

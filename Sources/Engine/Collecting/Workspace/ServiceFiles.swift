@@ -32,7 +32,8 @@ struct ServiceFiles {
   /// Files with dependencies, which have no ending of source code or configuration.
   private static let manifests: Set<String> = [
     "requirements.txt", "package.json", "package-lock.json", "yarn.lock", "go.mod", "Gemfile",
-    "Gemfile.lock", "Pipfile", "poetry.lock", "uv.lock", "composer.json", "Cargo.lock",
+    "Gemfile.lock", "Pipfile", "poetry.lock", "uv.lock", "composer.json", "composer.lock",
+    "Cargo.lock",
   ]
 
   init(of service: ComposeService, in project: ComposeProject, _ folder: ProjectFolder) {

@@ -6,23 +6,27 @@ import Findings
 extension WorkspaceSurvey {
   private static let maxImages = 16
 
-  func imageHistory(of container: ContainerInspection) -> ImageHistory? {
+  func imageHistory(of container: ContainerInspection, good: GoodState?) -> ImageHistory? {
     let image = ImageReference(container.image)
     // Inspecting an image is slow, so the title narrows down those without a tag.
-    let key = "org.opencontainers.image.title"
+    let key = ImageVersion.titleLabel
     let title: [String] = container.labels[key].map { ["--filter", "label=\(key)=\($0)"] } ?? []
     let filters: [[String]] = [["reference=\(image.repository)"], ["dangling=true"] + title]
     let ids = filters.flatMap { filter in
       (source.lines(["images", "--quiet", "--filter"] + filter) ?? []).prefix(Self.maxImages)
     }
-    let all = [container.imageID] + ids.map(String.init).distinct()
-    let json = (source.lines(["image", "inspect", "--"] + all) ?? []).joined(separator: "\n")
+    let all =
+      [container.imageID, good?.imageID].compactMap(\.self) + ids.map(String.init).distinct()
+    let json = (source.lines(["image", "inspect", "--"] + all, mayFail: true) ?? []).joined(
+      separator: "\n")
     let volumes = container.mounts.filter(\.isWritable).compactMap(\.name)
     let request = ["volume", "inspect", "--format", "{{json .CreatedAt}}", "--"] + volumes
     let created = (volumes.isEmpty ? [] : source.lines(request) ?? []).compactMap {
       Timestamp(rfc3339: String($0.trimming { $0 == "\"" }))
     }
-    return ImageHistory(of: container, images: Array(json.utf8), dataSince: created.min())
+    return ImageHistory(
+      of: container, images: Array(json.utf8), dataSince: created.min(),
+      good: good.map { state in (state.imageID, state.version) })
   }
 
   /// The files of the project whose names are in a log; one of them may have lost its mount.

@@ -19,6 +19,8 @@ struct WorkspaceSurvey {
   let ports: PortHolders
   /// The log of each container, by its id.
   let logs: [String: [UInt8]]
+  /// The packages of each service that the project builds.
+  var packages: [String: ContainerPackages] = [:]
 
   private static let maxServices = 64
   static let maxFiles = 6
@@ -65,9 +67,7 @@ struct WorkspaceSurvey {
     if container.state.hasFailed || container.state.isRestarting, service.build != nil {
       known.containerPaths = pathFacts(of: container, log: log)
     }
-    if container.isInTrouble, service.build == nil {
-      (known.imageHistory, known.namedFiles) = (imageHistory(of: container), named)
-    }
+    if container.isInTrouble, service.build == nil { known.namedFiles = named }
     return known
   }
 

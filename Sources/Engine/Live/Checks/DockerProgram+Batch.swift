@@ -4,6 +4,8 @@ import Platform
 struct BatchRequest {
   var invocation: DockerInvocation
   var maxBytes: Int
+  /// Whether what it has printed by the deadline is of use.
+  var keepsStart: Bool = false
 
   var readsSockets: Bool {
     if case .exec(_, .sockets) = invocation { true } else { false }
@@ -61,8 +63,9 @@ extension DockerProgram {
     var responses: [DockerInvocation: BatchResponse] = [:]
     for (request, result) in zip(valid, batch.run(jobs, until: deadline)) {
       switch result.end {
-      case .notStarted, .timedOut: continue
-      case .tooLong: responses[request.invocation] = BatchResponse(output: result.output)
+      case .notStarted: continue
+      case .timedOut where !request.keepsStart: continue
+      case .timedOut, .tooLong: responses[request.invocation] = BatchResponse(output: result.output)
       case .exited(let status):
         responses[request.invocation] = BatchResponse(
           output: result.output, isComplete: true,

@@ -1,6 +1,7 @@
 import Basics
 import ComposeFile
 import Diagnosis
+import Docker
 import Findings
 import Intake
 import Places
@@ -246,7 +247,8 @@ struct BriefingComposer {
     let links = (outline.connections + outline.mounts).filter { link in
       link.services.contains(service)
     }
-    let paths = search.evidence.workspace?.services[service]?.containerPaths ?? []
+    let known = search.evidence.workspace?.services[service]
+    let paths = (known?.versionFacts ?? []) + (known?.containerPaths ?? [])
     return [
       Excerpt(
         .facts, "Containers, connections and mounts",
@@ -267,6 +269,20 @@ struct BriefingComposer {
       return line
     }
     return [Excerpt(.facts, "Settings of \(service)", lines: lines)]
+  }
+}
+
+extension Workspace.Service {
+  /// What is known of its versions, whether or not an update is blamed.
+  fileprivate var versionFacts: [String] {
+    let ofRebuild = rebuild.map { rebuild in
+      "its rebuild at \(Phrase.zonedClock(rebuild.time)) updated \(ImageHistory.Rebuild.list(rebuild.updates))"
+    }
+    let ofImage = imageHistory.map { history in
+      let former = history.former.map { image in "; an earlier one: \(image.version)" }
+      return "the version of its image: \(history.present.version)\(former ?? "")"
+    }
+    return [ofRebuild, ofImage].compactMap(\.self)
   }
 }
 

@@ -58,6 +58,7 @@ package struct TailLine: Sendable {
 package struct RecentLog: Sendable {
   package var lines: [TailLine]
   /// Their events, counted as the analysis counts them.
+  package let activity: Activity
   package let history: WorkHistory
 
   package init(_ log: [UInt8], _ index: RuleIndex? = nil) {
@@ -65,6 +66,7 @@ package struct RecentLog: Sendable {
     lines = StampedLog(Array(log.suffix(256 << 10)), index).last(1000) { event in
       activity.take(event)
     }
+    self.activity = activity
     history = WorkHistory(activity)
   }
 }

@@ -1,5 +1,6 @@
 @testable import CauseSources
 import Diagnosis
+import Docker
 import Findings
 import Intake
 import Testing
@@ -81,8 +82,29 @@ struct ChangeTableTests {
     #expect((ChangeTable.suspect(facts)?.link != nil) == isBlamed)
   }
 
+  /// A rebuild at second 95 has updated `till`.
+  private static func rebuilt(
+    error: String = "no module 'till'", _ edit: (inout Update, inout FailureContext) -> Void
+  ) -> ChangeFacts {
+    let rebuild = ImageHistory.Rebuild(
+      [PackageUpdate("till", from: "1.0", to: "2.0", installer: "pip")], at: time(95))
+    var update = Update(service: "api", rebuild: rebuild, since: time(95))
+    update.suspects = PackageSuspects(of: rebuild, ErrorTrail(of: error, in: []))
+    var failure = facts().failure
+    edit(&update, &failure)
+    return ChangeFacts(facts().change, failure, update: update)
+  }
+
   private static var cases: [String: ChangeFacts] {
     [
+      "update-of-other-fault": rebuilt { _, failure in failure.failureClass = .diskFull },
+      "update-beside-down-server": rebuilt { _, failure in failure.hasDownServer = true },
+      "update-after-error": rebuilt { _, failure in failure.onset = time(50) },
+      "update-has-worked": rebuilt { _, failure in failure.onset = time(5000) },
+      "update-beside-edit": rebuilt { update, _ in update.isBesideEdit = true },
+      "update-named": rebuilt { _, _ in },
+      "update": rebuilt(error: "cannot go on") { _, _ in },
+      "update-unnamed": rebuilt(error: "cannot go on") { _, failure in failure.hasWorked = false },
       "own-repair": facts { change, _ in change.isOwn = true },
       "of-a-client": facts { change, failure in
         change.shown.service = "web"

@@ -33,12 +33,28 @@ struct UpgradedImagesTests {
 
   @Test(arguments: [90, nil])
   func anOldEditDoesNotSpeakAgainstTheImage(tagged: Int?) {
-    #expect(causes(tagged: tagged, editedAt: -10 * Self.day) == ["The update to 18 broke it"])
+    #expect(
+      causes(tagged: tagged, editedAt: -10 * Self.day) == ["The present image (18) is the cause"])
   }
 
   @Test(arguments: [90, nil])
   func aFreshEditIsAsLikelyACause(tagged: Int?) {
     #expect(causes(tagged: tagged, editedAt: 95) == [])
+  }
+
+  @Test(arguments: [
+    ("https://github.com/shop/postgres", true), ("https://github.com/shop/base", false),
+  ])
+  func theReleasesOfTheImagesOwnRepositoryAreLinked(source: String, isLinked: Bool) {
+    var stack = SourceStack("db: {image: own/postgres-plus}")
+    stack.add("db", exit: 1) { container in
+      container.image = "own/postgres-plus"
+      container.labels["org.opencontainers.image.source"] = source
+    }
+    var candidate = Candidate(.upgraded, "")
+    let update = Update(service: "db", image: Update.Image(from: "16", to: "17"))
+    UpgradedImages(stack: stack.observed).describe(update, in: &candidate, as: nil)
+    #expect(candidate.cause.facts == (isLinked ? ["Release notes: \(source)/releases"] : []))
   }
 
   @Test func aFullDiskDoesNotFollowFromAVersion() {

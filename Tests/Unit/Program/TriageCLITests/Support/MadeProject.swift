@@ -33,6 +33,7 @@ final class MadeProject {
       inspect|images|network|volume) cat "$1" 2>/dev/null; true ;;
       logs) cat "log-$last" 2>/dev/null; true ;;
       compose) case "$*" in *config*) [ ! -e refusal ] || { cat refusal >&2; exit 15; } ;; esac ;;
+      cp) cat archive 2>/dev/null ;;
       buildx) cat "buildx-$2-$3-$last" 2>/dev/null ;;
       *) exit 1 ;;
     esac
