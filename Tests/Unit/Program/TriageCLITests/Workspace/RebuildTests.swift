@@ -228,7 +228,8 @@ struct RebuildTests {
     _ = project.report()
     try run(image: 1)
     try install(till: "2.0.0")
-    try crash(error: "ImportError: cannot import name 'Drawer' from 'till' (/lib/site-packages/till/a.py)")
+    try crash(
+      error: "ImportError: cannot import name 'Drawer' from 'till' (/lib/site-packages/till/a.py)")
     let report = project.report()
     #expect(title.contains("till from 1.4.0 to 2.0.0") == wasSeen, "\(report)")
     #expect(report.contains("Only the present version is known") != wasSeen, "\(report)")
