@@ -153,7 +153,9 @@ rules:
       - 'create_uring failed: falling back to libaio'
     role: noise
     meaning: The server falls back to another I/O method.
-  - match: '''user'' entry ''root@{}'' ignored in --skip-name-resolve mode'
+  - match:
+      - '''user'' entry ''root@{}'' ignored in --skip-name-resolve mode'
+      - '''proxies_priv'' entry ''@% root@{}'' ignored in --skip-name-resolve mode'
     role: noise
     meaning: The first start creates an account for the container's host name. That account is not used.
   - match: 'You need to use --log-bin to make --expire-logs-days or --binlog-expire-logs-seconds work'

@@ -35,6 +35,8 @@ package struct ErrorList: Equatable, Sendable {
     package var isWarning: Bool = false
     /// Whether the stack also logs it while it works, so that it belongs to no incident.
     package var isBackground: Bool = false
+    /// Whether its product is known to log it while it works, and the stack has had no incident.
+    package var isKnownNoise: Bool = false
     package var status: Status = .other
     /// Whether the service works in spite of it, and nothing has ended it.
     package var isTolerated: Bool = false

@@ -47,7 +47,9 @@ struct FailedItem: Codable {
 
   /// What the user can do to try it again, as the start of a sentence.
   var instruction: String {
-    if let path, route.isEmpty || route.hasPrefix("GET ") { return "Reload \(path)" }
+    if let path, route.isEmpty || route.hasPrefix("GET ") {
+      return "Repeat the failed request (\(route.isEmpty ? "" : "GET ")\(path))"
+    }
     return scope == .anyRequest
       ? "Open a page of \(service) that uses the database" : "Repeat \(name)"
   }

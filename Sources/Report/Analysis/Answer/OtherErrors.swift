@@ -36,7 +36,7 @@ struct OtherErrors {
   }
 
   private func stillOccurs(_ entry: ErrorList.Entry) -> Bool {
-    guard entry.status != .startup, !entry.isBackground else { return false }
+    guard entry.status != .startup, !entry.isBackground, !entry.isKnownNoise else { return false }
     guard !faults.isEmpty else {
       return !endedWithIncident(entry)
         && (!entry.isWarning || entry.extent.count >= Self.minWarnings)

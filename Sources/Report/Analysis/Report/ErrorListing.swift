@@ -1,5 +1,6 @@
 import Basics
 import CauseSources
+import Failures
 import Findings
 import Health
 import ReportModel
@@ -7,6 +8,7 @@ import ReportModel
 /// Lists the error groups of all services, with what the health tables have decided about each.
 struct ErrorListing {
   let timelines: [ServiceTimeline]
+  let logs: [String: LogAnalysis]
   let health: StackHealth
   let table: ActivityTable
   let code: OwnCode
@@ -105,6 +107,10 @@ struct ErrorListing {
     {
       entry.status = .startup
     }
+    entry.isKnownNoise =
+      entry.status != .current && health.past.isEmpty
+      && health.services.values.allSatisfy { other in other.incident == nil }
+      && logs[service.name]?.isNoise(line: group.sample.text) == true
     return entry
   }
 

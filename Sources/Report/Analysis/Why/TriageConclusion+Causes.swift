@@ -51,7 +51,8 @@ extension TriageConclusion {
     DataRisks(stack, base).add(to: &diagnosis)
     let activity = assessed.activity
     let errors = ErrorListing(
-      timelines: assessed.timelines.timelines, health: assessed.health, table: activity,
+      timelines: assessed.timelines.timelines, logs: assessed.timelines.logs,
+      health: assessed.health, table: activity,
       code: OwnCode(stack: observed)
     ).list
     let decisive = QuotedErrors(assessed, diagnosis, errors).lines

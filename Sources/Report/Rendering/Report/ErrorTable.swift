@@ -116,7 +116,7 @@ package struct ErrorTable {
       return entry.code.map { [entry.error.type, $0.location, entry.isWarning ? entry.id : nil] }
         ?? [entry.id]
     }
-    let entries = joiningRoutes(entries)
+    let entries = joiningRoutes(entries.filter { entry in !entry.isKnownNoise })
     let rows = Dictionary(grouping: entries, by: key)
     return entries.distinct(by: key).map { first in
       var row = first

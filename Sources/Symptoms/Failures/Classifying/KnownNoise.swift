@@ -9,6 +9,9 @@ extension LogAnalysis {
       && !finding.samples.isEmpty
       && finding.samples.allSatisfy { classifier.isNoise($0.text) }
   }
+
+  /// The same for one line.
+  package func isNoise(line: String) -> Bool { hasMoreThanNoise && classifier.isNoise(line) }
 }
 
 extension LineClassifier {

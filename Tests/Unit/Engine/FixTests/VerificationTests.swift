@@ -26,7 +26,8 @@ struct VerificationTests {
 
   @Test func theUserIsToldWhatToReload() throws {
     let site = try Self.site([1: 500], [:])
-    #expect(try site.repair().unverified != nil && site.output.contains("Reload /1 now."))
+    #expect(try site.repair().unverified != nil)
+    #expect(site.output.contains("Repeat the failed request (GET /1) now."))
   }
 
   @Test(

@@ -1,0 +1,11 @@
+# A report leaves out what the product always logs. Other errors stay, and `errors` lists all.
+- run: logtriage ./noise
+  output:
+    begins: HEALTHY
+    lacks: AH00558
+- run: logtriage errors ./noise
+  output:
+    has: AH00558
+- run: logtriage ./other
+  output:
+    has: the thumbnail cannot be stored
