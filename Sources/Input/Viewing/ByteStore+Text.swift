@@ -10,13 +10,7 @@ extension ByteStore {
 
   /// Appends a text with its control characters escaped; line feeds and tabs stay.
   func append(printable text: ByteText) {
-    let unusual = text.firstIndex {
-      ByteVector(repeating: 0x5E) .< ($0.vector() &- ByteVector(repeating: 0x20))
-    } passes: {
-      let byte = text.byte($0)
-      return byte &- 0x20 >= 0x5F && byte != 0x0A && byte != 0x09
-    }
-    if unusual == nil { append(text) } else { append(text: SanitizedText.lines(text.string)) }
+    if text.isPrintable { append(text) } else { append(text: SanitizedText.lines(text.string)) }
   }
 
   /// Appends a JSON string.
@@ -52,5 +46,17 @@ extension ByteStore {
     append(UInt8(ascii: "m"))
     write()
     append(literal: "\u{1b}[0m")
+  }
+}
+
+extension ByteText {
+  /// Whether it is ASCII without other control characters than line feeds and tabs.
+  var isPrintable: Bool {
+    let unusual = firstIndex {
+      ByteVector(repeating: 0x5E) .< ($0.vector() &- ByteVector(repeating: 0x20))
+    } passes: {
+      byte($0) &- 0x20 >= 0x5F && byte($0) != 0x0A && byte($0) != 0x09
+    }
+    return unusual == nil
   }
 }

@@ -28,6 +28,12 @@ package final class LogCursor {
 
   var isForeign: Bool { files.contains(where: \.entry.isTranslated) }
 
+  /// Whether it has several blocks, in files that hold no remarks of a shell.
+  var isLongAndPlain: Bool {
+    files.allSatisfy { file in file.entry.plainFile != nil }
+      && files.map(\.entry.size).reduce(0, +) > ReadAhead.blockBytes
+  }
+
   /// A message for each way in which lines were lost.
   var problems: [String] {
     let (statistics, path) = (reader.statistics, files.last?.path ?? "")

@@ -7,6 +7,8 @@ import LogStream
 
 /// The logs of some evidence by service, as the analysis chooses and names them.
 package struct LogView {
+  /// Whether each long log is parsed on a thread of its own.
+  package var readsAhead: Bool = LogReading.processors > 1
   private let sets: [LogSet]
   private let choice: LogChoice
   private let names: [String: String]
@@ -73,7 +75,8 @@ package struct LogView {
       if merged.cursors.count < Self.maxOpenLogs {
         merged.cursors.append(cursor)
         cursor.open()
-        queue.refill = { [unowned queue] in cursor.advance { queue.append($0) } }
+        queue.cursor = cursor
+        if readsAhead, cursor.isLongAndPlain { queue.readAhead = ReadAhead(cursor) }
       } else {
         merged.readWhole(cursor) { queue.append($0) }
       }
@@ -97,8 +100,13 @@ package struct LogView {
     let covered = Set(choice.singles.map(\.service))
     var queues: [String: RecordQueue?] = [:]
     var nearby: Int64?
+    var last: (container: String, queue: RecordQueue?)?
     func queue(of container: String) -> RecordQueue? {
-      if let known = queues[container] { return known }
+      if let last, last.container == container { return last.queue }
+      if let known = queues[container] {
+        last = (container, known)
+        return known
+      }
       let service = container.isEmpty ? LineSource.compose.rawValue : self.service(named: container)
       merged.services.insert(service)
       let isShown = isWanted(service) && !covered.contains(service)

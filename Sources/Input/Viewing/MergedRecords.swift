@@ -4,9 +4,8 @@ import LogStream
 /// Merges the queues of containers by the time of their oldest records.
 package final class MergedRecords: Sequence, IteratorProtocol {
   private struct Head {
-    var record: ViewedRecord
-    /// Nil for the events.
-    var queue: RecordQueue?
+    /// The number of its queue; nil for the events.
+    let queue: Int?
     /// The time; equal ones, and logs without times, keep the order of the input.
     var order: (time: Int64, log: Int, line: Int)
   }
@@ -15,11 +14,13 @@ package final class MergedRecords: Sequence, IteratorProtocol {
   package internal(set) var services: Set<String> = []
   var cursors: [LogCursor] = []
   /// What shells have added and is not shown yet, by the path of its file.
-  var remarks: [String: ArraySlice<ShellRemark>] = [:]
-  private var queues: [RecordQueue] = []
+  @exclusivity(unchecked) var remarks: [String: ArraySlice<ShellRemark>] = [:]
+  @exclusivity(unchecked) private(set) var queues: [RecordQueue] = []
   private var events: ArraySlice<ViewedRecord> = []
   /// The next record of each queue, the oldest last.
-  private var heads: [Head] = []
+  @exclusivity(unchecked) private var heads: [Head] = []
+  /// Whether the last head was handed out; its queue waits, since the record may still be in use.
+  @exclusivity(unchecked) private var isTaken = false
   private var earlierProblems: [String] = []
   private var earlierNotes: [String] = []
   private let spool: Spool
@@ -28,14 +29,19 @@ package final class MergedRecords: Sequence, IteratorProtocol {
 
   /// A message for each way in which lines were lost so far.
   package var problems: [String] {
-    earlierProblems + cursors.flatMap(\.problems) + [spool.problem].compactMap { $0 }
+    earlierProblems + restingCursors.flatMap(\.problems) + [spool.problem].compactMap { $0 }
   }
 
   /// A message for each log of which the engine may have deleted lines.
-  package var notes: [String] { Set(earlierNotes + cursors.compactMap(\.cutNote)).sorted() }
+  package var notes: [String] { Set(earlierNotes + restingCursors.compactMap(\.cutNote)).sorted() }
+
+  private var restingCursors: [LogCursor] {
+    for queue in queues { queue.readAhead?.wait() }
+    return cursors
+  }
 
   func addQueue(service: String, container: String? = nil, paths: [String]) -> RecordQueue {
-    let queue = RecordQueue(service: service, paths: paths, spool: spool)
+    let queue = RecordQueue(number: queues.count, service: service, paths: paths, spool: spool)
     queue.replica = container
     queues.append(queue)
     return queue
@@ -57,35 +63,64 @@ package final class MergedRecords: Sequence, IteratorProtocol {
     for queue in queues {
       let log = logs[queue.paths[0]] ?? logs.count
       logs[queue.paths[0]] = log
-      addHead(of: queue, log: log)
+      heads.append(Head(queue: queue.number, order: (0, log, 0)))
+      advanceLastHead()
     }
-    addHead(of: nil, log: logs.count)
+    heads.append(Head(queue: nil, order: (0, logs.count, 0)))
+    advanceLastHead()
   }
 
   package func next() -> ViewedRecord? {
-    if !remarks.isEmpty, let remark = nextRemark() { return remark }
-    guard let head = heads.popLast() else { return nil }
-    addHead(of: head.queue, log: head.order.log)
-    return head.record
+    if let lent = lend() { return lent.kept }
+    if let (path, remark) = dueRemark {
+      remarks[path] = remarks[path]?.count == 1 ? nil : remarks[path]?.dropFirst()
+      return ViewedRecord(
+        service: LineSource.terminal.rawValue, time: oldest?.time, path: path,
+        line: remark.line + 1, text: remark.text, isRemark: true, isTimeInferred: true)
+    }
+    isTaken = !heads.isEmpty
+    return events.popFirst()
+  }
+
+  /// The next record without a copy, valid until the next call; nil if only `next` can give it.
+  func lend() -> LentRecord? {
+    if exchange(&isTaken, with: false) { advanceLastHead() }
+    guard remarks.isEmpty || dueRemark == nil, let number = heads.last?.queue else { return nil }
+    isTaken = true
+    return queues[number].current
+  }
+
+  private var oldest: ViewedRecord? {
+    guard let head = heads.last else { return nil }
+    return head.queue.map { number in queues[number].current?.kept } ?? events.first
   }
 
   /// A remark stands above the first record that does not begin before it.
-  private func nextRemark() -> ViewedRecord? {
-    let below = heads.last?.record
+  private var dueRemark: (path: String, ShellRemark)? {
+    guard !remarks.isEmpty else { return nil }
+    let below = oldest
     guard let path = below?.path ?? remarks.keys.min(), let remark = remarks[path]?.first,
       remark.line <= below?.line ?? .max
     else { return nil }
-    remarks[path] = remarks[path]?.count == 1 ? nil : remarks[path]?.dropFirst()
-    return ViewedRecord(
-      service: LineSource.terminal.rawValue, time: below?.time, path: path, line: remark.line + 1,
-      text: remark.text, isRemark: true, isTimeInferred: true)
+    return (path, remark)
   }
 
-  private func addHead(of queue: RecordQueue?, log: Int) {
-    guard let record = queue == nil ? events.popFirst() : queue?.next() else { return }
-    let order = (record.time ?? .min, log, record.line)
-    var index = heads.count
-    while index > 0, heads[index - 1].order < order { index -= 1 }
-    heads.insert(Head(record: record, queue: queue, order: order), at: index)
+  /// Gives the last head its next record and its place in the order, or removes it.
+  private func advanceLastHead() {
+    var index = heads.count - 1
+    let next: (time: Int64?, line: Int)?
+    if let number = heads[index].queue {
+      let queue = queues[number]
+      queue.advance()
+      next = queue.current.map { record in (record.time, record.line) }
+    } else {
+      next = events.first.map { record in (record.time, record.line) }
+    }
+    guard let next else { return heads.removeLast(1) }
+    (heads[index].order.time, heads[index].order.line) = (next.time ?? .min, next.line)
+    while index > 0, heads[index - 1].order < heads[index].order {
+      heads.swapAt(index - 1, index)
+      index -= 1
+    }
   }
 }

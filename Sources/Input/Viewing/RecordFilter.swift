@@ -12,7 +12,11 @@ package struct RecordFilter {
   private var matchedFields: Set<String> = []
   private let period: ClosedRange<Int64>?
   private let words: [[UInt8]]
-  private var window: ContextWindow<ViewedRecord>
+  /// Nil unless there are words that the bytes of a record can rule out.
+  let sieve: WordSieve?
+  /// The number of neighbours on each side of a match.
+  let context: Int
+  var window: ContextWindow<ViewedRecord>
 
   /// Takes the resolved times and the words of a selection; without one, every record passes.
   package init(_ chosen: ChosenLogs? = nil, context: Int = 0) {
@@ -24,6 +28,7 @@ package struct RecordFilter {
     }
     period = since <= until ? since...until : nil
     words = chosen?.selection.words.map { $0.utf8.map(RecordChoice.folded) } ?? []
+    (sieve, self.context) = (WordSieve(words), context)
     window = ContextWindow(count: context)
   }
 
@@ -39,40 +44,60 @@ package struct RecordFilter {
     conditions.filter { !matchedFields.contains($0.name) }.compactMap(\.hintWithoutMatch)
   }
 
-  /// Passes on the records that are due with this one; nil stands for neighbours that are left out.
-  mutating func take(
-    _ record: ViewedRecord, _ interpreter: TextInterpreter,
-    _ writer: RecordWriter, _ body: (ViewedRecord?) -> Void
-  ) {
-    // As in the analysis, a log without times is shown whole.
-    if let time = record.time, period?.contains(time) != true { return }
-    var record = record
-    var (isMatch, isWordWritten) = (!record.isRemark || conditions.isEmpty, false)
-    if writer.form != .raw || wantsErrorsOnly || !conditions.isEmpty || !words.isEmpty {
-      let names = conditions.isEmpty ? [:] : ["service": record.service, "replica": record.replica]
-      interpreter.readsErrors = writer.form == .json || conditions.contains(where: \.isAboutError)
-      record.interpret(by: interpreter) { event, parsed in
-        isWordWritten = hasWord(parsed.text)
-        for condition in conditions {
-          let value = condition.value(in: event, parsed) ?? names[condition.name] ?? nil
-          if value != nil { seenFields.insert(condition.name) }
-          if value.map(condition.holds) == true {
-            matchedFields.insert(condition.name)
-          } else {
-            isMatch = false
-          }
-        }
+  /// As in the analysis, a log without times is shown whole.
+  func includes(_ time: Int64?) -> Bool {
+    time.map { time in period?.contains(time) == true } ?? true
+  }
+
+  var choosesByTimeAlone: Bool { !wantsErrorsOnly && conditions.isEmpty && words.isEmpty }
+
+  func needsEvents(for writer: RecordWriter) -> Bool { writer.form != .raw || !choosesByTimeAlone }
+
+  /// Whether a record that is no match is neither due as a neighbour, nor needed for a message.
+  var mayOmitMisses: Bool {
+    window.missing == 0
+      && conditions.allSatisfy { condition in matchedFields.contains(condition.name) }
+  }
+
+  /// Decides on a shell's remark, or on a record where `needsEvents` is false.
+  func matches(uninterpreted record: ViewedRecord, _ writer: RecordWriter) -> Bool {
+    !wantsErrorsOnly && conditions.isEmpty
+      && (words.isEmpty || hasWord(writer.shownText(of: record)))
+  }
+
+  /// Gives a record the summary of its event, and decides on it.
+  mutating func matches(
+    _ record: inout ViewedRecord, _ event: LogEvent, _ interpreter: TextInterpreter,
+    _ writer: RecordWriter
+  ) -> Bool {
+    interpreter.readsErrors = writer.form == .json || conditions.contains(where: \.isAboutError)
+    record.event = interpreter.summary(of: event)
+    record.level = event.record.level
+    guard conditions.isEmpty || meetsConditions(record, event.record),
+      !wantsErrorsOnly || record.event?.isError == true
+    else { return false }
+    if words.isEmpty || hasWord(writer.shownText(of: record)) { return true }
+    record.showsWholeLine = true
+    let isMatch =
+      hasWord(event.record.text) || event.work != nil && hasWord(writer.shownText(of: record))
+    record.showsWholeLine = isMatch
+    return isMatch
+  }
+
+  private mutating func meetsConditions(_ record: ViewedRecord, _ parsed: Record) -> Bool {
+    guard let event = record.event else { return false }
+    let names = ["service": record.service, "replica": record.replica]
+    var meetsAll = true
+    for condition in conditions {
+      let value = condition.value(in: event, parsed) ?? names[condition.name] ?? nil
+      if value != nil { seenFields.insert(condition.name) }
+      if value.map(condition.holds) == true {
+        matchedFields.insert(condition.name)
+      } else {
+        meetsAll = false
       }
     }
-    if wantsErrorsOnly, record.event?.isError != true { isMatch = false }
-    if isMatch, !words.isEmpty, !hasWord(writer.shownText(of: record)) {
-      record.showsWholeLine = true
-      isMatch =
-        isWordWritten
-        || record.event?.work != nil && hasWord(writer.shownText(of: record))
-      record.showsWholeLine = isMatch
-    }
-    window.take(record, isMatch: isMatch, body)
+    return meetsAll
   }
 
   private func hasWord(_ text: ByteText) -> Bool {

@@ -6,6 +6,9 @@ package import Rules
 
 /// The way of a record to the output: the filter, the redaction, the folding of repeats, the writer.
 package struct RecordPrinter {
+  /// Receives a chosen record, and whether records between two groups are left out before it.
+  typealias Delivery = (inout Self, inout ViewedRecord, _ followsGap: Bool) -> Void
+
   package var filter: RecordFilter = RecordFilter()
   /// Nil shows secrets.
   package var redaction: RecordRedaction?
@@ -13,9 +16,10 @@ package struct RecordPrinter {
   package var folds: Bool = false
   /// The number of records that passed the filter.
   package private(set) var count: Int = 0
-  private let writer: RecordWriter
-  private let interpreter: TextInterpreter
-  private var keys = PrivateKeys()
+  let writer: RecordWriter
+  let interpreter: TextInterpreter
+  private(set) var keys = PrivateKeys()
+  var skipped: SkippedRecords?
   private var lastKind: UInt64?
   private var repeats: (count: Int, last: ViewedRecord)?
 
@@ -29,43 +33,42 @@ package struct RecordPrinter {
   package var isFull: Bool { writer.byteCount >= 1 << 16 }
 
   package mutating func take(_ record: ViewedRecord) {
-    choose(record) { printer, chosen in printer.show(chosen) }
+    choose(record) { printer, chosen, followsGap in printer.show(&chosen, followsGap: followsGap) }
   }
 
-  /// Hands a record that passes the filter to `body`, redacted, instead of writing it.
-  package mutating func pass(
-    _ record: ViewedRecord, shown: RecordRedaction.Extent, to body: (ViewedRecord) -> Void
-  ) {
-    choose(record) { printer, chosen in
-      guard var chosen else { return }
-      printer.redaction?.hide(in: &chosen, shown: shown)
-      body(chosen)
-    }
-  }
-
-  /// Reads all records, and returns the last ones that pass the filter, for `show`.
-  package mutating func last(_ count: Int, of records: some Sequence<ViewedRecord>)
-    -> ArraySlice<ViewedRecord>
-  {
-    var kept: [ViewedRecord] = []
-    for record in records {
-      choose(record) { _, chosen in
-        if let chosen { kept.append(chosen) }
-      }
-      if kept.count > 2 * count { kept.removeFirst(kept.count - count) }
-    }
-    return kept.suffix(count)
-  }
-
-  private mutating func choose(_ record: ViewedRecord, _ body: (inout Self, ViewedRecord?) -> Void)
-  {
+  mutating func choose(_ record: ViewedRecord, _ deliver: Delivery) {
     guard writer.form == .raw || !record.isBlank else { return }
     var record = record
     if redaction != nil { keys.hide(in: &record) }
-    redaction?.learn(from: record)
-    var filter = exchange(&self.filter, with: RecordFilter())
-    filter.take(record, interpreter, writer) { body(&self, $0) }
-    self.filter = filter
+    record.withText { text in redaction?.learn(from: text) }
+    if filter.includes(record.time) { judge(record, deliver) }
+  }
+
+  /// Interprets a record of the period, and delivers what is due with it.
+  mutating func judge(_ record: ViewedRecord, _ deliver: Delivery) {
+    var judged = record
+    let isMatch: Bool
+    if filter.needsEvents(for: writer), !record.isRemark {
+      isMatch = record.withEvent(by: interpreter) { event in
+        filter.matches(&judged, event, interpreter, writer)
+      }
+    } else {
+      isMatch = filter.matches(uninterpreted: record, writer)
+    }
+    offer(&judged, isMatch: isMatch, deliver)
+  }
+
+  /// Delivers a match, with its neighbours.
+  mutating func offer(_ record: inout ViewedRecord, isMatch: Bool, _ deliver: Delivery) {
+    guard filter.context > 0 else {
+      if isMatch { deliver(&self, &record, false) }
+      return
+    }
+    var due: [ViewedRecord?] = []
+    filter.window.take(record, isMatch: isMatch) { chosen in due.append(chosen) }
+    for case (let index, var chosen?) in due.enumerated() {
+      deliver(&self, &chosen, index == 1 && due[0] == nil)
+    }
   }
 
   /// Returns what was written; unless `isPause`, a run of repeats may go on.
@@ -74,11 +77,16 @@ package struct RecordPrinter {
     return writer.takeBytes()
   }
 
-  /// Writes a record that has passed the filter; nil stands for those that are left out.
-  package mutating func show(_ record: ViewedRecord?) {
-    guard var record else {
+  /// Writes a record that has passed the filter.
+  package mutating func show(_ record: ViewedRecord) {
+    var record = record
+    show(&record, followsGap: false)
+  }
+
+  mutating func show(_ record: inout ViewedRecord, followsGap: Bool) {
+    if followsGap {
       endRepeats()
-      return writer.write(remark: "--")
+      writer.write(remark: "--")
     }
     count += 1
     redaction?.hide(in: &record)

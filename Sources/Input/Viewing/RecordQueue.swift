@@ -1,132 +1,89 @@
 import LogStream
-import Platform
 
 /// The records of one container in one log, first in and first out.
 ///
 /// They are packed into blocks, which a `Spool` keeps. A record without a time gets that
 /// of the one before it, and those at the start get the first time that follows.
 final class RecordQueue {
-  private struct Header {
-    var time: Int64?
-    var nearby: Int64?
-    var level: Level?
-    var isEvent: Bool
-    var file: Int
-    var line: Int
-    var length: Int
-  }
-
+  /// Its position among the queues of a merge.
+  let number: Int
   let service: String
-  /// The name of the container; nil if it is the only one of its service.
-  var replica: String?
-  var isForeign = false
-  /// Adds more records; returns false at the end of the log.
-  var refill: (() -> Bool)?
   let paths: [String]
+  /// The name of the container; nil if it is the only one of its service.
+  @exclusivity(unchecked) var replica: String?
+  @exclusivity(unchecked) var isForeign = false
+  /// Adds more records; nil for a log that was read whole.
+  @exclusivity(unchecked) var cursor: LogCursor?
+  /// Takes over from the cursor after the first block.
+  var readAhead: ReadAhead?
+  var sieve: WordSieve?
+  /// The record that `advance` has reached.
+  @exclusivity(unchecked) private(set) var current: LentRecord?
   private let spool: Spool
   private var stored: ArraySlice<Spool.Block> = []
-  private var newest: [UInt8] = []
-  private var oldest: [UInt8] = []
-  private var position = 0
-  private var firstTime: Int64?
-  private var lastTime: Int64?
-  private var isStarted = false
+  @exclusivity(unchecked) private var newest = PackedRecords()
+  @exclusivity(unchecked) private var oldest = PackedRecords()
+  @exclusivity(unchecked) private var position = 0
+  @exclusivity(unchecked) private var block = (mayHaveWord: true, mayBeginKey: true)
+  @exclusivity(unchecked) private var firstTime: Int64?
+  @exclusivity(unchecked) private var lastTime: Int64?
+  @exclusivity(unchecked) private var isStarted = false
 
   private static let blockBytes = 32 << 10
   /// How far a log is read ahead for its first time, in bytes.
   private static let maxLookahead = 256 << 10
 
-  init(service: String, paths: [String], spool: Spool) {
+  init(number: Int, service: String, paths: [String], spool: Spool) {
+    self.number = number
     self.service = service
     self.paths = paths
     self.spool = spool
   }
 
+  /// The name under which its records are interpreted.
+  var container: String { replica ?? service }
+
   /// Adds a record; `nearby` is the time of another container's line above it.
   func append(_ record: Record, nearby: Int64? = nil, isEvent: Bool = false) {
-    firstTime = firstTime ?? record.time
-    let header = Header(
-      time: record.time, nearby: nearby, level: record.level, isEvent: isEvent,
-      file: record.file, line: record.line, length: record.text.count)
-    withUnsafeBytes(of: header) { newest += $0 }
-    record.text.withBytes { newest += $0 }
-    guard refill == nil, newest.count >= Self.blockBytes else { return }
-    stored.append(spool.keep(newest))
-    newest = []
+    if !isStarted { firstTime = firstTime ?? record.time }
+    newest.append(record, nearby: nearby, isEvent: isEvent)
+    if cursor == nil, newest.byteCount >= Self.blockBytes { stored.append(spool.keep(newest)) }
   }
 
-  func next() -> ViewedRecord? {
-    while !isStarted, firstTime == nil, newest.count < Self.maxLookahead, refill?() == true {}
+  /// Moves `current` to the next record; it is nil at the end.
+  func advance() {
+    while !isStarted, firstTime == nil, newest.byteCount < Self.maxLookahead, refill() {}
     isStarted = true
-    guard position < oldest.count || takeBlock() else { return nil }
-    let header = oldest.withUnsafeBytes {
-      $0.loadUnaligned(fromByteOffset: position, as: Header.self)
+    guard position < oldest.headers.count || takeBlock() else {
+      current = nil
+      return
     }
-    let start = position + MemoryLayout<Header>.size
-    position = start + header.length
+    let header = oldest.headers[position]
+    firstTime = firstTime ?? header.time
     // The time of another container counts only for one that never states its own.
     lastTime = header.time ?? (firstTime == nil ? header.nearby : lastTime ?? firstTime)
-    return ViewedRecord(
-      service: service, time: lastTime, level: header.level,
-      path: paths[min(header.file, paths.count - 1)], line: header.line,
-      text: Array(oldest[start..<position]), isEvent: header.isEvent, replica: replica,
-      isTimeInferred: header.time == nil, isForeign: isForeign)
+    current = LentRecord(
+      queue: self, text: oldest.text(at: position), time: lastTime, level: header.level,
+      isTimeInferred: header.time == nil, isEvent: header.isEvent, file: header.file,
+      line: header.line, mayHaveWord: block.mayHaveWord, mayBeginKey: block.mayBeginKey)
+    position += 1
   }
+
+  private func refill() -> Bool { cursor?.advance { record in append(record) } == true }
 
   private func takeBlock() -> Bool {
     position = 0
-    oldest.removeAll(keepingCapacity: true)
-    if let block = stored.popFirst() {
-      oldest = spool.bytes(of: block)
+    oldest.removeAll()
+    if let next = stored.popFirst() {
+      spool.load(next, into: &oldest)
+    } else if newest.isEmpty, let readAhead {
+      oldest = readAhead.nextBlock(reusing: oldest)
     } else {
-      while newest.isEmpty, refill?() == true {}
+      while newest.isEmpty, refill() {}
       swap(&oldest, &newest)
     }
+    let texts = oldest.texts.text
+    block = (sieve?.mayMatch(texts) ?? true, PrivateKeys.mayBegin(in: texts))
     return !oldest.isEmpty
-  }
-}
-
-/// Keeps the records of logs that must be read whole before they can be sorted: the first in
-/// memory, the rest in a temporary file.
-final class Spool {
-  enum Block {
-    case held([UInt8])
-    case written(Range<Int>)
-  }
-
-  private(set) var problem: String?
-  private let folder: String
-  private var file: FileDescriptor?
-  private var heldBytes = 0
-  private var size = 0
-
-  private static let maxHeldBytes = 16 << 20
-
-  init(in folder: String) { self.folder = folder }
-
-  func keep(_ bytes: [UInt8]) -> Block {
-    heldBytes += bytes.count
-    guard heldBytes > Self.maxHeldBytes, problem == nil else { return .held(bytes) }
-    do throws(SystemError) {
-      if file == nil { file = try FileDescriptor(temporaryIn: folder) }
-      try file?.write(bytes)
-    } catch {
-      problem = "\(folder): \(error.reason), so lines are missing; set TMPDIR to a folder with room"
-      return .held(bytes)
-    }
-    size += bytes.count
-    return .written((size - bytes.count)..<size)
-  }
-
-  func bytes(of block: Block) -> [UInt8] {
-    switch block {
-    case .held(let bytes): return bytes
-    case .written(let range):
-      var bytes = [UInt8](repeating: 0, count: range.count)
-      let count = bytes.withUnsafeMutableBytes { try? file?.read(into: $0, at: range.lowerBound) }
-      if count == range.count { return bytes }
-      problem = "a temporary file in \(folder) cannot be read, so lines are missing"
-      return []
-    }
   }
 }

@@ -39,9 +39,9 @@ package struct RecordRedaction {
   }
 
   /// Learns the secrets that a record labels; it must see all records, also those that are not shown.
-  mutating func learn(from record: ViewedRecord) {
+  mutating func learn(from text: ByteText, cues: SecretCues? = nil) {
     let known = logged.all.count
-    record.withText { text in logged.take(text, cues: SecretCues(in: text)) }
+    logged.take(text, cues: cues ?? SecretCues(in: text))
     if logged.all.count > known { redactor.learn(logged: Array(logged.all[known...])) }
   }
 
@@ -110,10 +110,16 @@ package struct PrivateKeys {
 
   package init() {}
 
+  static func mayBegin(in text: ByteText) -> Bool { text.contains("-----BEGIN ") }
+
+  /// False if `hide` would do nothing.
+  func mayHide(_ record: LentRecord) -> Bool {
+    !open.isEmpty && open[record.queue.service] != nil
+      || record.mayBeginKey && Self.mayBegin(in: record.text)
+  }
+
   package mutating func hide(in record: inout ViewedRecord) {
-    guard open[record.service] != nil || record.withText({ $0.contains("-----BEGIN ") }) else {
-      return
-    }
+    guard open[record.service] != nil || record.withText(Self.mayBegin) else { return }
     var key = open[record.service] ?? PrivateKeyLines()
     record.text = Array(key.hiding(String(decoding: record.text, as: UTF8.self)).utf8)
     open[record.service] = key.isOpen ? key : nil

@@ -21,12 +21,14 @@ struct RouteFolding {
   private var held: [(route: Int, request: Request)] = []
   /// By service; nil while requests are held.
   private var parameters: [String: RouteParameters]?
+  /// The rows of recent routes, since folding a name is slow.
+  private var known: [Route: Route] = [:]
 
   private static let maxHeld = 200_000
   private static let maxRoutes = 20_000
 
   mutating func add(_ request: Request, to route: Route, in table: inout WorkTable) {
-    guard parameters == nil else { return table.add(request, to: folded(route)) }
+    guard parameters == nil else { return table.add(request, to: row(of: route)) }
     let index = indices[route] ?? routes.count
     if index == routes.count {
       indices[route] = index
@@ -51,6 +53,14 @@ struct RouteFolding {
     let rows = routes.map { folded($0.route) }
     for (index, request) in held { table.add(request, to: rows[index]) }
     (indices, routes, held) = ([:], [], [])
+  }
+
+  private mutating func row(of route: Route) -> Route {
+    if let row = known[route] { return row }
+    if known.count == Self.maxRoutes { known.removeAll(keepingCapacity: true) }
+    let row = folded(route)
+    known[route] = row
+    return row
   }
 
   private func folded(_ route: Route) -> Route {

@@ -30,25 +30,22 @@ package struct ViewedRecord {
   var showsWholeLine = false
 
   /// Whether it has nothing but blanks.
-  var isBlank: Bool { text.allSatisfy { $0 == 0x20 || $0 == 0x09 } }
+  var isBlank: Bool { withText(\.isBlank) }
 
   /// Its level; whatever `--errors` shows is an error.
   package var gravity: Level? { event?.isError == true ? .error : level }
 
-  /// Sets `event`, and lends the parsed record; call it for the records of a container in their order.
-  package mutating func interpret(
-    by interpreter: TextInterpreter, _ body: (EventSummary, Record) -> Void = { _, _ in }
-  ) {
+  /// Sets `event`; call it for the records of a container in their order.
+  package mutating func interpret(by interpreter: TextInterpreter) {
     guard !isRemark else { return }
-    event = (isForeign ? withText(SavedForm.english) : text).withUnsafeBytes { text in
-      let event = interpreter.event(of: ByteText(text), container: replica ?? service) { record in
-        (record.time, record.level) = (time, level ?? record.level)
-      }
-      let summary = interpreter.summary(of: event)
-      body(summary, event.record)
-      return summary
-    }
+    event = withEvent(by: interpreter, interpreter.summary)
     level = event?.level
+  }
+
+  func withEvent<Result>(by interpreter: TextInterpreter, _ body: (LogEvent) -> Result) -> Result {
+    (isForeign ? withText(SavedForm.english) : text).withByteText { text in
+      body(interpreter.event(of: text, in: replica ?? service, time: time, level: level))
+    }
   }
 
   package func withText<Result>(_ body: (ByteText) -> Result) -> Result {

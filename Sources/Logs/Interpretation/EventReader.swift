@@ -26,6 +26,12 @@ package struct EventReader: Sendable {
 
   package init() {}
 
+  var hasSeenStart: Bool { links.hasSeenStart }
+
+  func carriesText(where isWanted: (ByteText) -> Bool) -> Bool {
+    isInKey || links.hasOpenStart(where: isWanted)
+  }
+
   /// The event of the next record, valid until the next call; `matcher` counts the rules that match.
   package mutating func event(
     of record: Record, source: String, container: String, matcher: inout SignatureMatcher

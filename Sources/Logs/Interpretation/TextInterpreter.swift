@@ -30,6 +30,19 @@ package final class TextInterpreter {
       .event(of: record, source: source, container: "", matcher: &matcher)
   }
 
+  /// The cues in the text of the last event.
+  package var secretCues: SecretCues { matcher.secretCues }
+
+  /// Whether a container has logged the start of a request on a line of its own.
+  package func hasSeenStart(in container: String) -> Bool {
+    readers[container]?.hasSeenStart == true
+  }
+
+  /// Whether a later event of a container may have a wanted text that is not in its own record.
+  package func carriesText(in container: String, where isWanted: (ByteText) -> Bool) -> Bool {
+    readers[container]?.carriesText(where: isWanted) == true
+  }
+
   /// The summary of a line that has no container and no time.
   package func summary(of line: String) -> EventSummary {
     line.withByteText { summary(of: event(of: $0)) }
@@ -42,7 +55,7 @@ package final class TextInterpreter {
   }
 
   /// Whether a report may count or quote the event as an error, or as a part of one.
-  private func isError(_ event: LogEvent) -> Bool {
+  package func isError(_ event: LogEvent) -> Bool {
     let record = event.record
     if event.level >= .error { return true }
     if event.continuesError || event.work?.outcome == .failed { return true }

@@ -39,13 +39,15 @@ package struct RecordChoice: Sendable {
 
   /// Whether a text has a word, which is in lower case.
   package static func contains(_ text: ByteText, _ word: [UInt8]) -> Bool {
-    text.withBytes { bytes in
-      guard let first = word.first, bytes.count >= word.count else { return word.isEmpty }
-      for start in 0...(bytes.count - word.count) where folded(bytes[start]) == first {
-        if word.indices.allSatisfy({ folded(bytes[start + $0]) == word[$0] }) { return true }
-      }
-      return false
+    guard let first = word.first, let last = word.last else { return true }
+    let (reach, lowerCase) = (word.count - 1, ByteVector(repeating: 0x20))
+    let found = text.firstIndex(reach: reach) { start in
+      (start.vector() | lowerCase .== ByteVector(repeating: first | 0x20))
+        .& (start.vector(at: reach) | lowerCase .== ByteVector(repeating: last | 0x20))
+    } passes: { start in
+      word.indices.allSatisfy { index in folded(text.byte(start + index)) == word[index] }
     }
+    return found != nil
   }
 
   package static func folded(_ byte: UInt8) -> UInt8 {

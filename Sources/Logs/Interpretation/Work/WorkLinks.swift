@@ -41,6 +41,7 @@ struct WorkLinks: @unchecked Sendable {
 
   /// The method and the path of requests that have started, the newest last.
   private var starts: [(id: UInt64?, request: [UInt8])] = []
+  private(set) var hasSeenStart = false
   private var reports: [Report] = []
   /// Whether a web server repeats the lines of a script, so that its own, which have the routes, count.
   private var awaitsServer = false
@@ -102,6 +103,11 @@ struct WorkLinks: @unchecked Sendable {
     var request = method[0..<16].withBytes { Array($0) } + [0x20]
     path[0..<512].withBytes { request += $0 }
     starts.append((id, request))
+    hasSeenStart = true
+  }
+
+  func hasOpenStart(where isWanted: (ByteText) -> Bool) -> Bool {
+    starts.contains { start in start.request.withByteText(isWanted) }
   }
 
   private mutating func isRepeat(_ report: Report) -> Bool {

@@ -31,7 +31,9 @@ enum ErrorsCommand: Command {
         throw UsageError("a filter reads the input twice: name a file, or use standard input")
       }
       var counts = ChosenErrors(list.entries)
-      let chosen = try source.read(intake, shown: .nameOfWork) { counts.add($0) }
+      let chosen = try source.read(intake) { printer, records in
+        printer.pass(records, shown: .nameOfWork) { counts.add($0) }
+      }
       if !words.has("--where"), !words.has("--grep") { counts.addRemembered(within: chosen) }
       list.entries = counts.entries(newSince: chosen.since)
     }

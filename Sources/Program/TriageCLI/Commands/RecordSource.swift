@@ -129,13 +129,13 @@ struct RecordSource {
     .noEvidence(problems.isEmpty ? ["there is no log in this input"] : problems.distinct())
   }
 
-  /// Passes each chosen record, interpreted, and redacted as far as it is `shown`.
+  /// Lets `body` take all records through a printer with the filters of the command line.
   mutating func read(
-    _ intake: EvidenceIntake, shown: RecordRedaction.Extent, _ body: (ViewedRecord) -> Void
+    _ intake: EvidenceIntake, _ body: (inout RecordPrinter, MergedRecords) -> Void
   ) throws -> ChosenLogs {
     let (records, chosen) = try records(of: intake, withEvents: false)
     var printer = printer(RecordWriter(.columns), chosen)
-    for record in records { printer.pass(record, shown: shown, to: body) }
+    body(&printer, records)
     notes += records.notes + printer.filter.hints
     problems += records.problems + printer.filter.problems
     return chosen

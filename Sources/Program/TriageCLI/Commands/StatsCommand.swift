@@ -16,6 +16,9 @@ struct StatsCommand: Command {
         name: "--by", value: .text("FIELD"),
         summary: "group by route (the default), client, status, replica or any field of the lines"),
       OptionSyntax(
+        name: "--sort", value: .choice("ORDER", WorkPage.Order.allCases.map(\.rawValue)),
+        summary: "sort the rows, highest first (duration means p95)"),
+      OptionSyntax(
         name: "--top", value: .integer("N", 1...WorkTable.maxRows),
         summary: "at most N rows for each service (default 15; all in JSON)"),
       OptionSyntax(
@@ -30,7 +33,9 @@ struct StatsCommand: Command {
     let field = words["--by"] ?? "route"
     var source = try RecordSource(words, commandContext)
     var grouping = WorkGrouping(by: field)
-    _ = try source.read(source.openToEnd(), shown: grouping.shown) { grouping.take($0) }
+    _ = try source.read(source.openToEnd()) { printer, records in
+      printer.count(records, in: &grouping)
+    }
     grouping.finish()
     if grouping.table.unread > 0 {
       source.notes.append(
@@ -44,7 +49,11 @@ struct StatsCommand: Command {
     }
     let isJSON = words["--format"] == "json"
     let limit = words["--top"].flatMap(Int.init) ?? (isJSON ? .max : 15)
-    let page = WorkPage(grouping.table, by: field, limit: limit)
+    let order = words["--sort"].flatMap(WorkPage.Order.init)
+    let page = WorkPage(grouping.table, by: field, limit: limit, order: order)
+    if order == .duration, !names.isEmpty, !page.hasDurations {
+      source.notes.append("--sort duration: these lines have no durations")
+    }
     if isJSON { return source.outcome(page.json) }
     if names.isEmpty { return source.outcome("These lines contain no requests or jobs.\n") }
     let terminal = commandContext.terminal

@@ -85,7 +85,7 @@ struct ViewCommand: Command {
     var printer = self.printer(chosen, services: records.services.filter(chosen.isWanted))
     var tail = words["--tail"].flatMap(Int.init).map { printer.last($0, of: records) }
     output.write(isPaged: !words.has("--no-pager")) {
-      while !printer.isFull, let record = records.next() { printer.take(record) }
+      printer.fill(from: records)
       while !printer.isFull, let chosen = tail?.popFirst() { printer.show(chosen) }
       return printer.takeBytes(isPause: !printer.isFull)
     }

@@ -1,10 +1,33 @@
+import Basics
 package import Findings
 import JSON
 import ReportModel
 
 /// The table of work, as text and as JSON.
 package struct WorkPage {
+  /// What `--sort` orders the rows by, the highest first.
+  package enum Order: String, CaseIterable, Sendable {
+    case count, failures, duration
+
+    fileprivate func value(of row: WorkTable.Row) -> Double {
+      switch self {
+      case .count: Double(row.count)
+      case .failures: Double(row.failures.count)
+      case .duration: row.timing.durations.percentile(95) ?? -1
+      }
+    }
+
+    fileprivate var phrase: String {
+      switch self {
+      case .count: "highest count first"
+      case .failures: "most failures first"
+      case .duration: "highest p95 first"
+      }
+    }
+  }
+
   private let table: WorkTable
+  private let order: Order?
   private let field: String
   private let rows: [WorkTable.Row]
   private let omitted: Int
@@ -12,19 +35,22 @@ package struct WorkPage {
   /// The newest periods that the text has below a row.
   private static let maxPeriods = 4
 
-  /// Each service gets at most `limit` rows; a slow one is never left out for a larger one.
-  package init(_ table: WorkTable, by field: String, limit: Int) {
-    (self.table, self.field) = (table, field)
-    let all = table.rows
-    let byService = Dictionary(grouping: all, by: \.service)
-    rows = byService.keys.sorted().flatMap { service in
-      let own = byService[service] ?? []
-      var ordered = own.filter(Self.isNotable)
-      ordered.append(contentsOf: own.filter { row in !Self.isNotable(row) })
-      return Array(ordered.prefix(limit))
+  /// Each service gets at most `limit` rows, and with an order the place of its first one.
+  ///
+  /// Without an order, a slow row is never left out for a larger one.
+  package init(_ table: WorkTable, by field: String, limit: Int, order: Order? = nil) {
+    (self.table, self.field, self.order) = (table, field, order)
+    let valued = table.rows.map { row in
+      (row: row, value: order?.value(of: row) ?? (Self.isNotable(row) ? 1 : 0))
     }
+    let all = valued.sorted { left, right in left.value > right.value }.map(\.row)
+    let byService = Dictionary(grouping: all, by: \.service)
+    let services = order == nil ? byService.keys.sorted() : all.map(\.service).distinct()
+    rows = services.flatMap { service in byService[service, default: []].prefix(limit) }
     omitted = all.count - rows.count
   }
+
+  package var hasDurations: Bool { rows.contains { row in row.timing.durations.median != nil } }
 
   private static func isNotable(_ row: WorkTable.Row) -> Bool {
     row.failures.count > 0 || row.name == nil || !row.slowBursts.isEmpty
@@ -47,7 +73,8 @@ package struct WorkPage {
       return cut + blanks(names - DisplayWidth.of(cut))
     }
     let period = Phrase.period(table.period?.lowerBound, table.period?.upperBound)
-    page.prose("Work by \(field)" + (period.map { ", " + $0 } ?? ""), indent: 0)
+    let title = ["Work by \(field)", order?.phrase, period].compactMap(\.self)
+    page.prose(title.joined(separator: ", "), indent: 0)
     for (index, row) in rows.enumerated() {
       if index == 0 || rows[index - 1].service != row.service {
         page.blank()
@@ -113,8 +140,9 @@ package struct WorkPage {
         burst.first.time, burst.last.time, "\(Phrase.number(burst.count)) slow, \(mean) on average"
       )
     }
+    let pause = row.name?.contains("/") == true ? "no requests" : "no requests or jobs"
     all += pauses(of: row).suffix(Self.maxPeriods).map { first, last in
-      (first, last, last == nil ? "the last one" : "none")
+      (first, last, last == nil ? "the last one, although the log continues" : pause)
     }
     let showsDay = table.period.map { Phrase.day($0.lowerBound) != Phrase.day($0.upperBound) }
     return all.compactMap { first, last, text in
