@@ -1,9 +1,11 @@
 # The prose of `logtriage COMMAND --help`, of the manual and of the completions. `summary` says what a
 # command does in half a line, and `discussion` has paragraphs, which are wrapped when printed.
-# Options are declared in Swift, in the command's `CommandSyntax`.
+# Options are declared in Swift, in the command's `CommandSyntax`. `-h` shows `main-options` and the
+# first three examples. An example must work in any project, so it names no file of this repository.
 
 - command: analyze
   summary: diagnose logs, bundles, API responses and compose files
+  main-options: [--since, --service, --output, --wait, --verbose, --timezone]
   discussion:
     - >-
       PATH is a folder, a bundle, a log file, a compose file, a folder of saved API responses, or -
@@ -21,13 +23,17 @@
     - >-
       --since, --until, --service and --grep filter log lines. --until also leaves out later events,
       container states and files. A report that has left out lines says so, and does not call the
-      stack healthy. Times are in UTC. A duration such as 10m counts back from the newest line in
-      any log, or from now for running containers.
+      stack healthy. A duration such as 10m counts back from the newest line in any log, or from
+      now for running containers.
+    - &zones >-
+      Times are read and printed in UTC. For the time of this machine, add --timezone local, or set
+      LOGTRIAGE_TIMEZONE=local. JSON always has UTC.
   examples:
+    - logtriage analyze
     - docker compose logs -f | logtriage analyze
+    - logtriage analyze --since 1h -o ticket.md
     - docker logs -t db 2>&1 | logtriage analyze
     - logtriage analyze shop-db-1
-    - logtriage analyze samples/async-replication-disabled
     - logtriage analyze logs/ docker-compose.yaml --format json
     - logtriage analyze logs/ --service db --since 10m --context 3
   statuses: &of-analysis
@@ -45,7 +51,7 @@
       parts, or the error. It contains no variable values and no secrets. Each PATH counts as a
       separate run.
   examples:
-    - logtriage baseline samples/healthy-cluster -o good.baseline
+    - logtriage baseline healthy.tar.gz -o good.baseline
   statuses: &of-templates
     0: success
     2: usage error
@@ -375,6 +381,7 @@
 
 - command: collect
   summary: save container logs and settings as a redacted bundle
+  main-options: [--output, --since, --all, --project-name, --no-source]
   discussion:
     - >-
       Writes a bundle for logtriage analyze. By default, it collects the logs of the compose project
@@ -392,6 +399,7 @@
       If one part fails, the rest is still collected. Secrets are hidden before anything is written.
       The bundle is then read back and analysed. Only you can read the file.
   examples:
+    - logtriage collect
     - logtriage collect --project shop -o shop.tar.gz
   statuses:
     0: the complete bundle was written
@@ -496,6 +504,7 @@
 
 - command: errors
   summary: list the errors and warnings by kind, with counts
+  main-options: [--since, --until, --service, --grep, --json, --timezone]
   discussion:
     - &source >-
       SOURCE is what analyze takes: a folder, a bundle, a log file, - for standard input, or the
@@ -504,10 +513,12 @@
     - >-
       Each row shows the innermost error message, and the last stack frame in application code. It
       is marked as new if the log has no such error before --since, or else before the service's
-      last start. Times are in UTC.
+      last start.
+    - *zones
     - Where a file or a container is named errors, write logtriage --errors.
   examples:
-    - logtriage errors samples/postgres-wrong-password
+    - logtriage errors
+    - logtriage errors --since 14:25 --timezone local
     - logtriage errors --service api --since 10m
   statuses: &of-records
     0: success
@@ -529,6 +540,7 @@
 
 - command: fix
   summary: print the repair as a script, or apply it and check it
+  main-options: [--apply, --yes, --undo, --patch, --ask]
   discussion:
     - >-
       INPUT is what analyze takes; without it, the compose project in the current folder. Without
@@ -549,7 +561,7 @@
       three times. --yes confirms your own patch unless it has a danger warning; it never confirms a
       model's diff. The commands of an answer are never run.
   examples:
-    - logtriage fix samples/postgres-wrong-password
+    - logtriage fix
     - logtriage fix --apply
     - logtriage fix --apply --patch answer.txt
     - logtriage fix --apply --ask llm
@@ -645,7 +657,7 @@
       Warns about a signature that can head a report and has no advice. In a folder with a file
       named .strict, that is a problem.
   examples:
-    - logtriage patterns check Patterns
+    - logtriage patterns check .logtriage
   statuses: &of-patterns
     0: success
     1: no match, or problems found
@@ -660,7 +672,7 @@
       FILE, prints only the literals.
     - A literal that occurs in many lines slows down the analysis.
   examples:
-    - logtriage patterns count samples/healthy-cluster/logs/weaviate-node1.log
+    - logtriage patterns count app.log
   statuses: *of-patterns
 
 - command: patterns explain
@@ -740,7 +752,7 @@
       run, except that hidden values are not numbered (<password>). Later releases can still read
       the part files.
   examples:
-    - logtriage scan samples/quorum-lost -o quorum.part
+    - logtriage scan logs/ -o logs.part
     - logtriage scan big.log --range 0-500000000 -o 0.part
   statuses:
     0: the part was written
@@ -757,15 +769,21 @@
 
 - command: stats
   summary: count requests and jobs, with failures and durations
+  main-options: [--sort, --by, --top, --service, --since, --timezone]
   discussion:
     - *source
     - >-
       A request has failed if its status is 500 or above. Counts are exact; the median and the 95th
       percentile are within 6.25%. Below a row are the times at which its requests or jobs failed,
       were slow, or paused.
+    - >-
+      Rows with failures or slow periods come first. --sort orders the rows of each service, and the
+      services by their first row.
+    - *zones
     - Where a file or a container is named stats, write logtriage --stats.
   examples:
-    - logtriage stats samples/three-outages
+    - logtriage stats --sort duration
+    - logtriage stats --sort failures --since 10m
     - logtriage stats bundle.tar.gz --by client --where 'status>=400' --since 1h
   statuses:
     0: success
@@ -777,28 +795,32 @@
   discussion:
     - "<*> marks a variable part, such as a number, ID, address, path or name."
   examples:
-    - logtriage templates samples/healthy-cluster --limit 20
+    - logtriage templates app.log --limit 20
   statuses: *of-templates
 
 - command: view
   summary: show the log lines of all services in chronological order
+  main-options: [--errors, --grep, --where, --service, --since, --follow, --timezone]
   discussion:
     - *source
     - >-
       Stack traces are kept together. Container starts, exits and kills appear between the lines,
       marked ***. A request is shown as one row; other JSON and logfmt records are shown as a
-      message with fields. Times are in UTC; a line without a time follows the line before it.
+      message with fields. A line without a time follows the line before it.
+    - *zones
     - >-
       --follow takes containers and uncompressed log files. A pipe that stays open is always
       followed.
   examples:
-    - logtriage view samples/postgres-wrong-password --errors
-    - logtriage view bundle.tar.gz --service db --since 14:03 --until 14:05
-    - logtriage view -f --grep timeout --context 2
+    - logtriage view --errors
+    - logtriage view --since 14:03 --until 14:05 --timezone local
+    - logtriage view -f --where 'level>=warning'
+    - logtriage view bundle.tar.gz --service db --grep timeout --context 2
   statuses: *of-records
 
 - command: watch
   summary: follow containers and report problems as they happen
+  main-options: [--notify, --report, --for, --plain, --project-name]
   discussion:
     - >-
       Follows Docker events and the logs of all containers, or only of the containers or compose

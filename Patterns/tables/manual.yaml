@@ -40,6 +40,9 @@
   LOGTRIAGE_PATTERNS
   a folder of rules and causes that replace the built-in ones
   .TP
+  LOGTRIAGE_TIMEZONE
+  the default of \-\-timezone; with local, TZ or /etc/localtime gives the zone
+  .TP
   WEAVIATE_API_KEY, WEAVIATE_TOKEN
   the API key or token for Weaviate nodes
   .TP

@@ -42,6 +42,7 @@ extension Command {
   static func run(arguments: [String], _ commandContext: CommandContext) -> Outcome {
     do {
       var words = try CommandWords(arguments, of: syntax)
+      if words.wantsBriefHelp { return (HelpPage(syntax).brief, "", 0) }
       if words.wantsHelp { return (HelpPage(syntax).text, "", 0) }
       // `redact` writes the same log again, so it may do that in place.
       let output = syntax.title == "redact" ? nil : words["--output"]

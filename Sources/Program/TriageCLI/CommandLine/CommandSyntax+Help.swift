@@ -15,6 +15,9 @@ extension CommandSyntax {
   /// Paragraphs of its help, wrapped when printed.
   var discussion: [String] { row?["discussion"]?.texts ?? [] }
 
+  /// The names of the options that `-h` shows; without any, it shows the first ones.
+  var mainOptions: [String] { row?["main-options"]?.texts ?? [] }
+
   /// Command lines as a user would type them.
   var examples: [String] { row?["examples"]?.texts ?? [] }
 

@@ -23,7 +23,8 @@ package struct CommandSyntax: Sendable {
   }
 
   /// The option that every command has.
-  static let help = OptionSyntax(name: "--help", short: "h", summary: "show this help")
+  static let help = OptionSyntax(
+    name: "--help", short: "h", summary: "show this help; -h shows a summary")
 
   private static let json = OptionSyntax(name: "--json", summary: "the same as --format json")
 

@@ -23,6 +23,8 @@ package struct CommandWords: Sendable {
   var zone: ClockZone?
   /// Whether `--help` was given; the other arguments are then not validated.
   private(set) var wantsHelp = false
+  /// Whether it was given only as `-h`.
+  private(set) var wantsBriefHelp = false
 
   /// The names of the format for people; every command accepts each of them.
   private static let plainFormats = ["terminal", "text", "table"]
@@ -40,7 +42,7 @@ package struct CommandWords: Sendable {
   init(_ words: [String], of syntax: CommandSyntax) throws(UsageError) {
     let beforeEnd = words.prefix { $0 != "--" }
     if beforeEnd.contains("--help") || beforeEnd.contains("-h") {
-      wantsHelp = true
+      (wantsHelp, wantsBriefHelp) = (true, !beforeEnd.contains("--help"))
       return
     }
     var rest = words[...]

@@ -1,9 +1,12 @@
 import Rendering
 import ReportModel
 
-/// The text of `logtriage COMMAND --help`, at most 80 columns wide.
+/// The texts of `logtriage COMMAND --help` and `-h`, at most 80 columns wide.
 struct HelpPage {
   private static let width = 80
+  /// With the next prompt, so many lines fill a terminal of 24.
+  static let maxBriefLines: Int = 23
+  private static let briefExamples = 3
   private let syntax: CommandSyntax
 
   init(_ syntax: CommandSyntax) {
@@ -13,14 +16,32 @@ struct HelpPage {
   var text: String {
     var parts = [usage, syntax.discussion.map { wrapped($0) }.joined(separator: "\n")]
     parts.append(syntax.allOptions.map(row).joined())
-    if !syntax.examples.isEmpty {
-      parts.append("Examples:\n" + syntax.examples.map { "  \($0)\n" }.joined())
-    }
+    parts.append(examples(max: .max))
     if !syntax.statuses.isEmpty {
       let list = syntax.statuses.map { "\($0.status) \($0.meaning)" }
       parts.append(wrapped("Exit status: \(list.joined(separator: "; "))."))
     }
     return parts.filter { !$0.isEmpty }.joined(separator: "\n")
+  }
+
+  /// The main options and the first examples, on one screen.
+  var brief: String {
+    let main = syntax.mainOptions.compactMap { name in
+      syntax.allOptions.first { option in option.name == name }
+    }
+    var rows = (main.isEmpty ? syntax.options : main).map(row)
+    let end = wrapped("Run logtriage \(syntax.title) --help for all options and details.")
+    while true {
+      let parts = [usage, rows.joined(), examples(max: Self.briefExamples), end]
+      let text = parts.filter { part in !part.isEmpty }.joined(separator: "\n")
+      let lineCount = text.count { character in character == "\n" }
+      if lineCount <= Self.maxBriefLines || rows.popLast() == nil { return text }
+    }
+  }
+
+  private func examples(max count: Int) -> String {
+    let lines = syntax.examples.prefix(count).map { example in "  \(example)\n" }
+    return lines.isEmpty ? "" : "Examples:\n" + lines.joined()
   }
 
   private var usage: String {
@@ -87,7 +108,7 @@ extension HelpPage {
       Common commands:
       \(rows(everyday))
       \(rest)
-      Run logtriage COMMAND --help for details.
+      Run logtriage COMMAND -h for a summary, or --help for details.
       Exit status: 0 nothing found; 1 problem found; 2 usage error; 3 incomplete input
 
       """

@@ -115,7 +115,7 @@ enum OptionGroup {
       summary: "when to use colour"),
     OptionSyntax(
       name: ZoneChoice.option, value: .text("ZONE"),
-      summary: "read and print times in ZONE: local, Europe/Berlin or +02:00 "
+      summary: "read and print times in ZONE, such as local or Europe/Berlin "
         + "(default: $\(ZoneChoice.variable), or UTC)"),
   ]
 }

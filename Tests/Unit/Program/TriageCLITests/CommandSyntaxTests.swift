@@ -38,6 +38,24 @@ struct CommandSyntaxTests {
   }
 
   @Test(arguments: titles)
+  func briefHelpFitsAScreenWithItsMainOptionsAndAnExample(title: String) throws {
+    let text = CommandLineProgram.dispatch(Self.words(title) + ["-h"], terminal: Self.terminal)
+      .output
+    let syntax = try Self.syntax(title)
+    #expect(text.count { $0 == "\n" } <= 23, "\(text)")
+    for part in syntax.mainOptions.map({ $0 + " " }) + syntax.examples.prefix(1) + ["--help for"] {
+      #expect(text.contains(part), "\(text)")
+    }
+  }
+
+  @Test(arguments: titles)
+  func noExampleNeedsThisRepository(title: String) throws {
+    let words = try Self.syntax(title).examples.flatMap { example in example.split(separator: " ") }
+    let folders = words.compactMap { word in word.split(separator: "/").first }
+    #expect(Set(folders).isDisjoint(with: ["samples", "Patterns", "Tests", "Sources"]))
+  }
+
+  @Test(arguments: titles)
   func helpIsAlsoAnsweredInFront(title: String) {
     let behind = CommandLineProgram.dispatch(
       Self.words(title) + ["--help"], terminal: Self.terminal)
@@ -69,7 +87,9 @@ struct CommandSyntaxTests {
 
   @Test(arguments: titles)
   func theHelpTableHoldsOnlyProse(title: String) throws {
-    let keys: Set<String?> = ["command", "summary", "discussion", "examples", "statuses"]
+    let keys: Set<String?> = [
+      "command", "summary", "main-options", "discussion", "examples", "statuses",
+    ]
     let row = try #require(try Self.syntax(title).row)
     #expect(keys.isSuperset(of: row.entries.map(\.key.text)))
   }
