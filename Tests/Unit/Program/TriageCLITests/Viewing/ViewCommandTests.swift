@@ -109,9 +109,18 @@ struct ViewCommandTests {
   @Test func whatDoesNotFitInMemoryComesBackFromDisk() throws {
     let folder = try TemporaryFolder()
     let spool = Spool(in: folder.path)
-    let blocks = (0..<20).map { spool.keep([UInt8](repeating: UInt8($0), count: 1 << 20)) }
+    let blocks: [Spool.Block] = (0..<20).map { (number: Int) -> Spool.Block in
+      let records = PackedRecords()
+      let bytes = [UInt8](repeating: UInt8(number), count: 1 << 20)
+      bytes.withByteText { (text: ByteText) in records.texts.append(text) }
+      return spool.keep(records)
+    }
     guard case .written = blocks[19] else { return #expect(Bool(false), "all is held in memory") }
-    let lastBytes: [UInt8] = blocks.compactMap { block in spool.bytes(of: block).last }
+    let lastBytes: [UInt8] = blocks.compactMap { block in
+      var records = PackedRecords()
+      spool.load(block, into: &records)
+      return records.texts.text.withBytes { bytes in bytes.last }
+    }
     #expect(lastBytes == Array(0..<20))
   }
 
