@@ -30,7 +30,13 @@ extension Fault {
     let group = quotes.first?.group.flatMap { group in
       group.service == status.name && !group.isWarning ? group : nil
     }
-    let logged = group?.error(in: quotes[0].evidence)
+    var logged = group?.error(in: quotes[0].evidence)
+    // A tool gives its reason first, and then says `Error:` and that it gives up.
+    if cause != nil, code == nil, logged?.type == "Error",
+      let reason = logged?.outer.first(where: quotes[0].evidence.text.hasSuffix)
+    {
+      logged = LoggedError(message: reason)
+    }
     guard let error = logged ?? code.map({ code in LoggedError(message: code.error) }) else {
       return
     }
@@ -58,7 +64,7 @@ extension Fault {
       !line.text.contains(error.message.prefix(20))
       && (error.outer.contains(where: line.text.hasSuffix)
         || line.text.count > Self.maxHeadlineError)
-    if isWrapper, logged != nil, remainder ?? "" == "" {
+    if isWrapper, logged != nil, cause == nil || code != nil, remainder ?? "" == "" {
       quotes[0].isInHeadline = true
     } else if remainder == "" {
       quotes[0].omit(error)

@@ -148,6 +148,8 @@ struct RecentActivity {
     let unnumbered = max(0, service.activity.recordsRead - service.log.end.record)
     let repeated = service.activity.kinds.compactMap { kind -> (Activity.Kind, Burst)? in
       guard let burst = kind.bursts.kept.last, burst.count >= Self.minRepeats, goesOn(burst),
+        // Among lines with times, a burst without any goes on only if it ends the log.
+        burst.last.time != nil || since == nil || burst.last.record == service.log.end.record,
         kind.text.contains(where: \.isLetter),
         burst.seconds ?? .infinity >= Double(Self.minRepeats),
         2 * burst.count > service.log.end.record - burst.first.record + unnumbered
