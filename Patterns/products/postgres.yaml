@@ -593,7 +593,7 @@ rules:
     title: 'The image has finished its first start'
     severity: info
     match: 'PostgreSQL init process complete; ready for start up.'
-    ends: [postgres/database-missing, postgres/database-asked-in-vain]
+    ends: [~postgres/database-missing, ~postgres/database-asked-in-vain]
     proves: The temporary server has stopped, and the image has created the database of POSTGRES_DB.
     source: 'docker-library/postgres docker-entrypoint.sh'
     examples:

@@ -10,11 +10,13 @@ package struct ResolutionRules {
 
   /// Takes rules that map a finding's id to the findings that it ends: ids, or `prefix/*`.
   ///
-  /// `!id` takes one finding out of a prefix.
+  /// `!id` takes one finding out of a prefix; `~id` names one that may also end in other ways.
   package init(_ findings: [Finding], rules: [String: [String]]) {
     for finding in findings {
       guard let rule = rules[finding.id] else { continue }
-      let ends = rule.filter { !$0.hasPrefix("!") }.map(Pattern.init)
+      let ends = rule.filter { !$0.hasPrefix("!") }.map { id in
+        Pattern(String(id.trimmingPrefix("~")))
+      }
       let spares = Set(rule.filter { $0.hasPrefix("!") }.map { String($0.dropFirst()) })
       if finding.kind == .log {
         lines[finding.subject, default: []].append((finding, ends, spares))

@@ -11,17 +11,24 @@ package struct ErrorWords {
   /// A line with fewer words, such as `Exception trace:`, says nothing by itself.
   private static let minWordsOfSentence = 3
   private static let maxWords = 200
+  private static let minBytesOfID = 16
   private static let separators = Set(" \t\n\"'`\\,;=()[]{}".utf8)
   private static let punctuation = Set(".:!?".utf8)
 
   package init(_ message: String) {
     let parts = message.lowercased().utf8.split(whereSeparator: Self.separators.contains)
     let all: [String] = parts.suffix(Self.maxWords).compactMap { part in
+      guard !Self.isID(part) else { return nil }
       let end = part.lastIndex { byte in !Self.punctuation.contains(byte) }
       return end.map { end in String(decoding: part[...end], as: UTF8.self) }
     }
     // Ruby repeats the type of an exception after its message.
     words = all.count > 1 && all.first == all.last ? all.dropLast() : all
+  }
+
+  /// A UUID or a hash, which differs in each line of one error.
+  private static func isID(_ word: some Collection<UInt8>) -> Bool {
+    word.count >= minBytesOfID && word.allSatisfy("0123456789abcdef-:".utf8.contains)
   }
 
   /// Whether it has enough words to mean something without the lines around it.

@@ -91,7 +91,7 @@ struct RuleReaderTests {
       ),
       ("title: A title", "title: [", "2:"),
       ("source:", "meaning:\nsource:", "4: meaning: say in one sentence what went wrong"),
-      ("source:", "fix: Do it.\nsource:", "1: meaning is missing"),
+      ("title: A title", "fix: Do it.", "1: meaning is missing"),
       ("source:", "role: ready\nsource:", "4: role: not allowed in a rule with an id"),
     ])
   func saysWhatIsWrongAndWhere(old: String, new: String, expected: String) {

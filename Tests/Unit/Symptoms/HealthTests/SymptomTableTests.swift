@@ -289,8 +289,16 @@ struct SymptomTableTests {
       .unconfirmed, "in-excerpt"),
   ]
 
+  private static let knownWarnings: [Case] = [
+    Case(
+      "a warning with a known fix that keeps coming",
+      server.logs(.bad("origin refused", .warning) { $0.hasAdvice = true }, every: 20, 100...200)
+        .logs(.work, every: 1, 1...205), at: 205, .unconfirmed, "known-warning-recurs")
+  ]
+
   static let all: [Case] =
-    runs + time + proportion + requests + withoutTimes + others + order + healthChecks + workSince
+    knownWarnings + runs + time + proportion + requests + withoutTimes + others + order
+    + healthChecks + workSince
     + ownWork + shutdowns + laterRuns + otherWork + waits + serverStarts
 
   @Test func eachRowDecidesACase() {

@@ -24,7 +24,7 @@ struct ReportLayoutTests {
 
   @Test func anErrorOfOtherTimesIsNoEvidenceOfAPastCrash() throws {
     let lines = try reportAfterCrashes(errorsAt: [5, 20])
-    #expect(lines.map { line in line.contains("|") } == [false])
+    #expect(lines.isEmpty)
   }
 
   /// `api` logs a line, and then an exception with its place.
