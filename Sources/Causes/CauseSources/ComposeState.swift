@@ -22,6 +22,8 @@ package enum ComposeState: String, ObservedCause {
   case upgraded = "compose/image-upgraded"
   case rebuilt = "compose/packages-updated"
 
+  package var isPendingEdit: Bool { self == .notRecreated || self == .imageOutdated }
+
   /// The row of the table in which the state competes with other causes.
   fileprivate var ground: CauseGround {
     switch self {

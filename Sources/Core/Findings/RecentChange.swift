@@ -87,6 +87,11 @@ package struct RecentChange: Equatable, Sendable, Codable {
     return "\(what) \(Self.duration(secondsBefore)) before the failure\(origin)"
   }
 
+  /// The sentence for a fault of which only the order of events is known.
+  package func onset(of service: String) -> String {
+    "\(service) began to fail right after a change to \(place)"
+  }
+
   /// The sentence for a change beside a cause that does not involve it.
   package var coincidence: String {
     let when =

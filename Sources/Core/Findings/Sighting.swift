@@ -6,6 +6,8 @@ package struct Sighting: Equatable, Sendable, Codable {
   package struct Fact: Equatable, Sendable, Codable {
     package var id: String
     package var text: String
+    /// The service that the cause is in, if its client showed the failure.
+    package var service: String?
 
     package init(id: String, text: String) {
       self.id = id
@@ -15,6 +17,8 @@ package struct Sighting: Equatable, Sendable, Codable {
 
   package var service: String
   package var kind: Incident.Kind = .failed
+  /// The service in whose log the report counted the failed work.
+  package var front: String?
   /// The newest failure at the first and at the last look; without failed work, the times of those looks.
   package var first: Timestamp
   package var last: Timestamp
@@ -23,7 +27,11 @@ package struct Sighting: Equatable, Sendable, Codable {
   /// The line of the project that the error led to, behind its file and number.
   package var place: String?
   package var change: RecentChange?
+  /// Whether the report gave that change as the cause.
+  package var isChangeBlamed: Bool?
   package var fact: Fact?
+  /// A cause that the logs or the engine showed; it counts only where they no longer show one.
+  package var loggedCause: Fact?
   /// The size that an earlier release has stated, which kept no counts to compute it from.
   package var statedSize: [String]?
   package var statedFailures: Int?

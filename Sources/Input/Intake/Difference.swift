@@ -92,6 +92,12 @@ package struct Difference: Codable, Equatable, Sendable {
 
   package var changes: [Change] = []
   package var departure: Deviation?
+
+  /// Whether a change takes a route away, so that its 404s are meant.
+  package var removesRoute: Bool {
+    changes.contains { change in change.shown.newStatus.map(ResponseKind.init) == .notFound }
+  }
+
   /// By service, one of each kind of line that comes with the refusals that a change asks for.
   package var announced: [String: [String]]?
   /// By service, one of each kind of complaint that it also logged in its good state.

@@ -62,7 +62,7 @@ package struct ErrorList: Equatable, Sendable {
     package let service: String
     package let unit: WorkUnit
     package let count: Int
-    package let failed: Int
+    package var failed: Int
     /// The service nearer to the clients whose log has the same requests.
     package var countedIn: String?
 

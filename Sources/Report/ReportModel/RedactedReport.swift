@@ -135,6 +135,7 @@ class ReportRedaction {
     hide(&sighting.place)
     update(&sighting.change, redact)
     update(&sighting.fact) { fact in hide(&fact.text) }
+    update(&sighting.loggedCause) { fact in hide(&fact.text) }
     update(&sighting.statedSize) { size in hide(&size) }
   }
 

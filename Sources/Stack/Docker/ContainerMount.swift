@@ -37,3 +37,15 @@ package struct PublishedPort: Hashable, Sendable {
     self.hostPort = hostPort
   }
 }
+
+extension ContainerInspection {
+  /// The volume or the path that is mounted, without the folders of the host.
+  package func origin(of mount: ContainerMount) -> String {
+    if let name = mount.name { return name }
+    let folder = labels["com.docker.compose.project.working_dir"].map { path in path + "/" }
+    if let folder, (mount.source + "/").hasPrefix(folder) {
+      return "./" + mount.source.dropFirst(folder.count)
+    }
+    return mount.source.split(separator: "/").last.map { name in "…/" + name } ?? mount.source
+  }
+}

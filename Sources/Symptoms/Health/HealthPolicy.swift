@@ -77,7 +77,7 @@ package enum HealthPolicy {
   /// The minimum count of 4xx responses; fewer are a mistyped address or password.
   ///
   /// A load balancer with a wrong check path soon gets more: `"GET /health HTTP/1.0" 404`.
-  static let minRefusals = 8
+  package static let minRefusals = 8
 
   // MARK: Restart loops that only a log shows
 

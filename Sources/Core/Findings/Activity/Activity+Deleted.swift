@@ -62,6 +62,7 @@ extension Activity {
     part.answered = answered
     part.intervals = intervals.part(before: time)
     part.failures = failures.part(before: time)
+    if unit == .job { part.jobs = part.requests }
     part.failureCells = failureCells?.part(before: time)
     let groups = errors.all.compactMap { whole -> ErrorGroup? in
       var group = whole

@@ -124,6 +124,8 @@ extension Activity {
     package private(set) var abandoned: Bursts?
     /// Nil if the log tells no durations.
     package private(set) var timing: Timing?
+    /// Nil in what earlier releases stored.
+    package internal(set) var usage: RouteUsage?
 
     private static let maxBursts = 8
     private static let maxRuns = maxBursts + Bursts.newestRuns
@@ -145,7 +147,10 @@ extension Activity {
       return candidates.max { $0.count < $1.count }
     }
 
-    mutating func add(status: Int, seconds: Double?, at place: Occurrence, sample: () -> Evidence) {
+    mutating func add(
+      status: Int, seconds: Double?, at place: Occurrence, spread: RequestSpread? = nil,
+      sample: () -> Evidence
+    ) {
       if let seconds {
         if case nil = timing { timing = Timing() }
         timing?.add(seconds: seconds, at: place)
@@ -154,13 +159,16 @@ extension Activity {
       place.successes = successes
       let outcome = WorkOutcome(status: status)
       if outcome == .done { lastSuccess = place }
+      if outcome == .done, case nil = usage { usage = RouteUsage() }
+      usage?.add(outcome, spread)
       if outcome == .abandoned, seconds ?? .infinity >= Self.minAbandonedSeconds {
         abandoned = abandoned ?? Bursts()
         abandoned?.add(place, pause: .work, limit: Self.maxBursts)
       }
       switch outcome {
       case .failed:
-        failures.add(place, pause: .success, limit: Self.maxRuns, newest: Bursts.newestRuns)
+        failures.add(
+          place, spread: spread, pause: .success, limit: Self.maxRuns, newest: Bursts.newestRuns)
       case .refused, .abandoned: refusals.add(place, pause: .success, limit: 2)
       case .done where ResponseKind(status: status) == .redirect:
         place.successes = pages
@@ -179,7 +187,23 @@ extension Activity {
       }
     }
 
+    mutating func addNotFound(at place: Occurrence, _ spread: RequestSpread?, line: Evidence) {
+      var place = place
+      place.successes = successes
+      if case nil = usage { usage = RouteUsage() }
+      usage?.addNotFound(at: place, spread, line: line)
+    }
+
+    mutating func appendUsage(of later: Route, after earlier: Occurrence) {
+      var earlier = earlier
+      earlier.successes = successes
+      if case nil = usage, later.usage != nil { usage = RouteUsage() }
+      usage?.append(
+        later.usage ?? RouteUsage(), after: earlier, hasFailed: later.failures.count > 0)
+    }
+
     mutating func append(_ later: Route, after earlier: Occurrence) {
+      appendUsage(of: later, after: earlier)
       if let more = later.timing {
         timing = timing ?? Timing()
         timing?.append(more, after: earlier)
@@ -217,7 +241,7 @@ extension Activity {
     var isPlausible: Bool {
       let counts = [successes, pages] + responses.flatMap { [$0.count, $0.sample.line ?? 0] }
       return counts.allSatisfy(\.isPlausibleCount) && timing?.isPlausible != false
-        && lastSuccess?.isPlausible != false
+        && lastSuccess?.isPlausible != false && usage?.isPlausible != false
         && [failures, refusals, redirects, abandoned ?? Bursts()].allSatisfy(\.isPlausible)
     }
   }

@@ -68,7 +68,8 @@ package struct Activity: Equatable, Sendable, Codable {
   /// Adds a request; where routes are too many, those with few `segments` in their path are kept.
   package mutating func addRequest(
     status: Int, seconds: Double? = nil, hash: UInt64, segments: Int, at place: Occurrence,
-    isAnsweredProbe: Bool = false, spread: RequestSpread? = nil, route: () -> String,
+    isAnsweredProbe: Bool = false, spread: RequestSpread? = nil, exactPath: UInt64? = nil,
+    route: () -> String,
     sample: () -> Evidence
   ) {
     let request = Request(kind: hash, status: status, record: place.record, time: place.time)
@@ -95,8 +96,15 @@ package struct Activity: Equatable, Sendable, Codable {
     }
     let rank =
       request.response == .notFound ? Self.rankOfNotFound : min(segments, Self.rankOfNotFound - 1)
-    routeTable.update(KindTable<Route>.key(rank: rank, hash: hash), new: { Route(route()) }) {
-      $0.add(status: status, seconds: seconds, at: place, sample: sample)
+    let key = KindTable<Route>.key(rank: rank, hash: hash)
+    let ofPath = spread?.with(path: exactPath)
+    routeTable.update(key, new: { Route(route()) }) {
+      $0.add(status: status, seconds: seconds, at: place, spread: ofPath, sample: sample)
+    }
+    guard request.response == .notFound else { return }
+    // Once a route has an entry of its own, no scanner displaces its runs of 404s.
+    routeTable.update(routeTable.key(before: key) ?? key, new: { Route(route()) }) {
+      $0.addNotFound(at: place, ofPath, line: sample())
     }
   }
 
@@ -137,7 +145,16 @@ package struct Activity: Equatable, Sendable, Codable {
     if let more = later.served { addServed(more, later.servedSpread) }
     self.lines.append(later.lines, after: start)
     append(later.extent, lines: lines)
-    for (key, route) in zip(later.routeTable.keys, later.routeTable.values) {
+    var routes = later.routes
+    // The 404s with which the later part begins continue the runs of a route that is known here.
+    for (index, key) in later.routeTable.keys.enumerated()
+    where routes[index].responses.first?.kind == .notFound {
+      guard let own = routeTable.key(before: key) else { continue }
+      let route = routes[index]
+      routeTable.update(own, new: { route }) { $0.appendUsage(of: route, after: start) }
+      routes[index].usage = nil
+    }
+    for (key, route) in zip(later.routeTable.keys, routes) {
       routeTable.update(key, new: { Route(route.text) }) { $0.append(route, after: start) }
     }
   }

@@ -105,6 +105,24 @@ package struct IntervalCounts: Equatable, Sendable {
     return earlier.sum()
   }
 
+  /// Counts the refused requests of a burst as failed, spread over its time.
+  package mutating func countAsFailed(_ refusals: Burst) {
+    guard let first = refusals.first.time?.index(ofLength: length),
+      let last = refusals.last.time?.index(ofLength: length), first <= last
+    else { return }
+    let during = all.indices.filter { position in (first...last).contains(all[position].index) }
+    var open = during.map { position in all[position].counts.refused }.reduce(0, +)
+    var remaining = min(open, refusals.count)
+    for position in during where all[position].counts.refused > 0 {
+      let refused = all[position].counts.refused
+      let share = Int((Double(remaining) * Double(refused) / Double(open)).rounded())
+      all[position].counts.refused -= share
+      all[position].counts.failed += share
+      open -= refused
+      remaining -= share
+    }
+  }
+
   /// The intervals that end before a time.
   func part(before time: Timestamp) -> IntervalCounts {
     var part = self

@@ -35,6 +35,11 @@ struct KindTable<Value: Equatable & Sendable & Codable>: Equatable, Sendable, Co
     change(&values[low])
   }
 
+  /// The lowest key that differs from another only in its rank, if that rank is lower.
+  func key(before key: UInt64) -> UInt64? {
+    keys.first { other in other < key && (other ^ key) & (1 << 48 - 1) == 0 }
+  }
+
   /// The values of a hash, whatever their ranks.
   func values(hash: UInt64) -> [Value] {
     let wanted = Self.key(rank: 0, hash: hash)

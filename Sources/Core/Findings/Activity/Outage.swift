@@ -52,6 +52,8 @@ package struct Outage: Equatable, Sendable {
   package var requests: Int?
   /// The route of the failed requests, if they have only one, and others were served meanwhile.
   package var route: String?
+  /// Whether the requests got 404 on routes that had been served before.
+  package var isNotFound: Bool = false
   package var status: Status = .ongoing
   /// How often the fault came, with successful work in between.
   package var episodes: Int = 1
@@ -85,6 +87,9 @@ package struct Outage: Equatable, Sendable {
   package var last: Timestamp? { failures.last.time }
   /// Whether clients wait for an answer, so that no error need show it.
   package var isOfWaiting: Bool { kind != .failed || measure == .abandoned }
+  /// Whether the period itself is the symptom, since no line need have an error.
+  package var isSilent: Bool { isOfWaiting || isNotFound }
+
   /// Whether work shows it, and not only error lines.
   package var countsRequests: Bool { measure != .errorLines }
   package var failedRequests: Int? {

@@ -20,6 +20,21 @@ package struct RequestSpread: Equatable, Sendable, Codable {
     clientBits & ~other.clientBits != 0
   }
 
+  package func sharesPath(with other: RequestSpread) -> Bool { pathBits & other.pathBits != 0 }
+
+  /// The same clients with one other path.
+  func with(path: UInt64?) -> RequestSpread {
+    var spread = self
+    spread.pathBits = path.map(Self.bit) ?? 0
+    return spread
+  }
+
+  func adding(_ other: RequestSpread?) -> RequestSpread {
+    var sum = self
+    sum.add(other)
+    return sum
+  }
+
   mutating func add(_ other: RequestSpread?) {
     clientBits |= other?.clientBits ?? 0
     pathBits |= other?.pathBits ?? 0

@@ -1,6 +1,5 @@
 package import Analysis
 import Basics
-import CauseSources
 import Diagnosis
 package import Docker
 package import Findings
@@ -66,7 +65,8 @@ package struct HistoryKeeper {
     var redactor = Redactor(keeping: reading.outcome.report.meaningfulNames, isNumbered: false)
     reading.learn(into: &redactor)
     let report = reading.outcome.report.redacted(by: &redactor)
-    let sightings = report.sightings(at: now, isObserved: report.isObserved)
+    let causes = KeptCauses(findings: report.findings, workspace: reading.outcome.workspace)
+    let sightings = report.sightings(at: now, keep: causes.keep)
     var redaction = PartRedaction(redactor)
     let results = projects.map { project in
       guard let index = project.store.index() else { return false }
@@ -146,21 +146,6 @@ package struct HistoryKeeper {
 }
 
 extension TriageReport {
-  /// Whether a cause rests on a reading, an API or the files, which a later analysis cannot ask again.
-  fileprivate func isObserved(_ cause: FoundCause) -> Bool {
-    let isOfState = findings.contains { finding in
-      cause.supporting.contains(finding.id) && [.api, .compose].contains(finding.kind)
-    }
-    // A change is kept by itself, and the error says more than that it followed.
-    guard !cause.isLastResort, cause.confidence > .possible, !cause.isMereChange else {
-      return false
-    }
-    // A process that the kernel kills cannot log that.
-    let isKilled = cause.id == "docker/oom-killed"
-    return isOfState || isKilled || cause.isMeasured || cause.mismatch != nil
-      || !cause.places.isEmpty
-  }
-
   fileprivate var endings: [StackHistory.Ending] {
     assessment.recovered.compactMap { incident in
       guard let time = incident.until, let text = incident.ending else { return nil }

@@ -95,8 +95,12 @@ package final class PipeWatch: Sendable {
       guard let lines else { continue }
       if let stop = history?.lastStop { restarts.add(stop: stop) }
       let analysis = history.flatMap { project.answer(beside: lines, $0, analyze: analyzeProject) }
+      var reading = analysis ?? lines.reading
+      if history != nil, analysis == nil {
+        reading.outcome.report.assessment.leaveOutagesUncounted()
+      }
       offer(
-        analysis ?? lines.reading, stopped: analysis == nil ? lines.stopped : [],
+        reading, stopped: analysis == nil ? lines.stopped : [],
         isRestarting: restarts.areUnderWay(at: now), to: &gate)
     }
   }
@@ -179,7 +183,16 @@ extension TriageRun.Outcome {
       }
       return error?.work.count == 1 ? error?.work.first : nil
     }
-    return [assessment.verdict.rawValue, basis] + roots + routes
+    // The headline of a recovered stack counts its outages.
+    let outages = assessment.verdict == .recovered ? ["\(assessment.recovered.count)"] : []
+    return [assessment.verdict.rawValue, basis] + roots + routes + outages
       + causes.map { $0.id + $0.title.filter(\.isLetter) }.sorted()
+  }
+}
+
+extension Assessment {
+  /// Only the engine tells a deployment from an outage, so the lines of a project state no count.
+  mutating func leaveOutagesUncounted() {
+    if verdict == .recovered { summary = "Nothing is broken now." }
   }
 }

@@ -37,15 +37,27 @@ struct BriefingComposer {
   }
 
   func forTicket() -> UnredactedBriefing {
-    let ranks = [
-      errorAndCode, definition, furtherLocations, setup.start, peers,
-      excerpts(at: locations.prefix(1), count: Self.page), log(of: first, .log), composeFiles,
-    ]
+    quoting.errorLines = errorLines
+    // The files of a repaired stack no longer show how it was set up when it failed.
+    let isOver = report.assessment.verdict == .recovered
+    var ranks = [errorAndCode, isOver ? [] : definition, furtherLocations]
+    if !isOver {
+      ranks += [setup.start, peers, excerpts(at: locations.prefix(1), count: Self.page)]
+    }
+    ranks += [log(of: first, .log), isOver ? [] : composeFiles]
     return quoting.briefing(of: Array(ranks.joined()))
+  }
+
+  /// The lines of the project that the errors lead to.
+  private var errorLines: [(file: String, line: Int?)] {
+    let leads = ([first] + others).flatMap(\.exactLines).filter { lead in lead.kind != .launcher }
+    return (leads + handlers).map { lead in (lead.file, lead.line) } + markedPlaces
   }
 
   /// `budget` is the room for excerpts in bytes.
   func forModel(budget: Int, requests: [String]) -> UnredactedBriefing {
+    // A bundle of an earlier release may hold more of a file than its ticket would quote today.
+    if !search.project.keptLines.isEmpty { quoting.errorLines = errorLines }
     let retrieved = RetrievedExcerpts(for: first, others: others, search.project, quoting)
     let roomForNames = min(budget / 10, 4000)
     var essential = requests.isEmpty ? errorAndCode : errorAndCode.fitted(to: budget / 2)
@@ -125,14 +137,17 @@ struct BriefingComposer {
     }
   }
 
+  /// The message that introduces an exception leads to the code that caught it.
+  private var handlers: ArraySlice<Lead> {
+    let messages = first.lines.filter(ExactSearch.statesError).prefix(3)
+    return ExactSearch(sources).statements(writing: Array(messages)).prefix(1)
+  }
+
   private var furtherLocations: [Excerpt] {
     // Imports are at the top of a file.
     let imports = locations.prefix(1).map { lead in
       quoting.excerpt(.lead, of: lead.file, count: Self.function, lead.reason)
     }
-    // The message that introduces an exception leads to the code that caught it.
-    let messages = first.lines.filter(ExactSearch.statesError).prefix(3)
-    let handlers = ExactSearch(sources).statements(writing: Array(messages)).prefix(1)
     return imports + excerpts(at: locations.dropFirst(3).prefix(4) + handlers, count: Self.glance)
       + others.flatMap(summary)
   }
@@ -188,7 +203,7 @@ struct BriefingComposer {
   }
 
   /// The lines that the report itself marks or edits.
-  private var markedLines: [Excerpt] {
+  private var markedPlaces: [(file: String, line: Int?)] {
     let cause = report.assessment.causes.first
     let places = (cause?.places ?? []) + report.decisive.prefix(2).flatMap(\.places)
     let edits = report.assessment.remedies.first?.edits ?? []
@@ -201,10 +216,13 @@ struct BriefingComposer {
     lines += places.map { place in (place.file, place.line) }
     lines += edits.map { edit in (edit.file, edit.line) }
     lines += cited.flatMap(\.samples).map { sample in (sample.source, sample.line) }
-    return lines.prefix(5).map { file, line in
+    return lines.prefix(5).map { file, line in (search.project.path(reported: file), line) }
+  }
+
+  private var markedLines: [Excerpt] {
+    markedPlaces.map { file, line in
       quoting.excerpt(
-        .lead, of: search.project.path(reported: file), around: line, count: Self.glance,
-        "the error leads to line \(line ?? 1)")
+        .lead, of: file, around: line, count: Self.glance, "the error leads to line \(line ?? 1)")
     }
   }
 

@@ -14,6 +14,10 @@ final class FileQuoting {
   /// The lines of each quoted file; secrets are marked on the whole file, since one may span lines.
   private var markedFiles: [String: [Briefing.Line]] = [:]
 
+  /// The lines near which alone source code is quoted: no redaction finds a password without a name.
+  var errorLines: [(file: String, line: Int?)]?
+
+  private static let maxDistanceToError = 6
   private static let maxLineBytes = 600
   private static let maxEnvironmentFiles = 16
 
@@ -78,14 +82,19 @@ final class FileQuoting {
   func lines(_ numbers: [Int], of file: String) -> [Briefing.Line] {
     let all = project.sources.lines(of: file)
     let isEnvironment = project.policy.isEnvironment(file)
+    let isCode = SourcePolicy.isCode(file) && !file.hasSuffix("sh")
+    let anchors = errorLines?.compactMap { place in place.file == file ? place.line : nil }
+    func isNearError(_ number: Int) -> Bool {
+      anchors?.contains { line in abs(number - line) <= Self.maxDistanceToError } ?? true
+    }
     let present = numbers.filter { number in
       all.indices.contains(number - 1) && all[number - 1].utf8.count <= Self.maxLineBytes
         && project.keptLines[file]?.contains(number) != false
+        && (!isCode || isNearError(number))
     }
     guard !present.isEmpty else { return [] }
     let marked = markedFiles[file] ?? SecretMarks.lines(all, ofFile: file)
     markedFiles[file] = marked
-    let isCode = SourcePolicy.isCode(file) && !file.hasSuffix("sh")
     return present.map { number in
       var line = marked[number - 1]
       if !isCode { line.mark(Redactor.keys(in: line.text)) }

@@ -1,3 +1,4 @@
+import CauseSources
 import Diagnosis
 import Docker
 import Findings
@@ -72,11 +73,13 @@ struct PastIncidents {
     if let ofClient { return ofClient }
     // A reading may show the cause in a server that logs nothing.
     let isReading = sighting.fact != nil && sighting.statedSize == nil
-    let unexplained = during.filter { index in
-      incidents[index].outage != nil
-        && [.named, .waited, .restarted, .unknown].contains(incidents[index].basis)
+    let same = during.filter { index in
+      guard let outage = incidents[index].outage else { return false }
+      let isUnexplained = ![.ended, .logged, .failedRequests].contains(incidents[index].basis)
+      return outage.front == sighting.front || isReading && isUnexplained
+        || outage.isNotFound && sighting.change != nil
     }
-    return isReading && unexplained.count == 1 ? unexplained.first : nil
+    return same.count == 1 ? same.first : nil
   }
 
   private func isOver(_ incident: Incident, in assessment: Assessment) -> Bool {
@@ -98,10 +101,13 @@ struct PastIncidents {
 extension Incident {
   /// A fault that left nothing in the logs, such as a frozen process or a split cluster.
   fileprivate init?(onlyShownBy sighting: Sighting) {
-    guard let fact = sighting.fact else { return nil }
+    let change = sighting.isChangeBlamed == true ? sighting.change : nil
+    let ofChange = change.map {
+      Cause(ComposeState.changed.rawValue, $0.onset(of: sighting.service))
+    }
+    guard let known = sighting.fact.map({ Cause($0.id, $0.text) }) ?? ofChange else { return nil }
     self.init(root: sighting.service, since: sighting.first, until: sighting.last)
-    kind = sighting.kind
-    cause = Cause(fact.id, fact.text)
+    (kind, cause) = (sighting.kind, known)
     self.sighting = sighting
     isPeriodExact = false
   }
@@ -119,9 +125,9 @@ extension Incident {
   fileprivate func followsEdit(ofClientIn seen: Sighting) -> Bool {
     guard basis == .named, let outage, outage.restarted.isEmpty, seen.service != root,
       outage.line?.service == seen.service, outage.line?.failureClass?.isAboutPeer == true,
-      let change = seen.change, let delay = since?.seconds(since: change.time)
+      let change = seen.change
     else { return false }
-    return (0...HealthPolicy.repairDelay).contains(delay)
+    return (0...HealthPolicy.repairDelay).contains(delay(after: change))
   }
 
   /// The first look knows best what had changed, and the last one knows most about the cause.
@@ -139,36 +145,52 @@ extension Incident {
     if isSameError, let source = outage?.line?.evidence.source { known.line?.source = source }
     known.place = known.place ?? seen.place
     // No incident begins before its cause.
-    if let change = seen.change,
-      change.time.seconds(since: since ?? change.time) <= HealthPolicy.sameEvent
+    if known.change == nil, let change = seen.change,
+      delay(after: change) >= -HealthPolicy.sameEvent
     {
-      known.change = known.change ?? change
+      known.change = change
+      known.isChangeBlamed = seen.isChangeBlamed == true || isUnexplained(after: change)
     }
-    // What an earlier release has stated yields to what the logs show of the root.
-    let isExplained = outage != nil && (basis == .logged || cause.isTitle || seen.line == nil)
-    if let fact = seen.fact, seen.statedSize == nil || !isExplained {
+    if let fact = explanation(in: seen) {
       known.fact = fact
-      cause.id = fact.id
-      cause.text = fact.text
-      cause.isTitle = false
-      if seen.statedSize == nil, root != seen.service {
-        affected = Set(affected + [root]).subtracting([seen.service]).sorted()
-        root = seen.service
-      }
-    }
-    if known.fact == nil, let change = known.change, isUnexplained(after: change) {
-      cause.text = "\(root) began to fail right after a change to \(change.place)"
-      cause.isTitle = false
+      (cause.id, cause.text, cause.isTitle) = (fact.id, fact.text, false)
+      let service = seen.statedSize == nil ? fact.service ?? seen.service : root
+      affected = Set(affected + [root]).subtracting([service]).sorted()
+      root = service
+    } else if known.fact == nil, known.isChangeBlamed == true, isGuessed, let change = known.change
+    {
+      (root, cause.text, cause.isTitle) = (change.service, change.onset(of: change.service), false)
     }
     sighting = known
   }
 
+  /// Whether the logs that are left show no reason, and at most a restart points to its root.
+  private var isGuessed: Bool {
+    outage != nil && !cause.isTitle && [.unknown, .restarted].contains(basis)
+  }
+
+  /// The cause that a report gave, unless the logs say more or it was about the repair.
+  private func explanation(in seen: Sighting) -> Sighting.Fact? {
+    guard let fact = seen.fact else {
+      let isOfClient = outage?.countsRequests == false && !cause.isTitle && seen.service != root
+      return (isGuessed || isOfClient) && sighting?.fact == nil ? seen.loggedCause : nil
+    }
+    // An edit that the first look did not find came after the onset.
+    if sighting != nil, ComposeState(rawValue: fact.id)?.isPendingEdit == true { return nil }
+    // What an earlier release has stated yields to what the logs show of the root.
+    let isExplained = outage != nil && (basis == .logged || cause.isTitle || seen.line == nil)
+    return seen.statedSize == nil || !isExplained ? fact : nil
+  }
+
+  private func delay(after change: RecentChange) -> Double {
+    since?.seconds(since: change.time) ?? 0
+  }
+
   /// Whether the logs show no reason, and its service was changed just before and has failed since.
   private func isUnexplained(after change: RecentChange) -> Bool {
-    guard basis == .unknown, outage?.isOfWaiting == false, change.service == root,
-      change.isCleared != true, change.isFormerInDoubt != true, change.matchesError != true,
-      let delay = since?.seconds(since: change.time)
-    else { return false }
-    return (0...HealthPolicy.repairDelay).contains(delay)
+    let isSilent = basis == .unknown && outage?.isOfWaiting == false && change.service == root
+    return (isSilent || outage?.isNotFound == true) && change.isCleared != true
+      && change.isFormerInDoubt != true
+      && (0...HealthPolicy.repairDelay).contains(delay(after: change))
   }
 }

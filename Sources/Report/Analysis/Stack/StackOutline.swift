@@ -74,7 +74,8 @@ package struct StackOutline {
     for mount in container.mounts {
       let status = check?.paths[mount.destination]?.status.map { ", " + $0.ownerAndMode } ?? ""
       addMount(
-        of: container.service, "\(mount.type) \(mount.identity)\(status)", at: mount.destination,
+        of: container.service, "\(mount.type) \(container.origin(of: mount))\(status)",
+        at: mount.destination,
         isReadOnly: !mount.isWritable)
     }
   }

@@ -175,9 +175,12 @@ final class StackTimelines {
     }
     let read = lineReader(analyses, addresses)
     let background = BackgroundErrors(in: whole, read: read)
+    let removesRoute = evidence.workspace?.difference?.removesRoute == true
     for index in whole.indices.prefix(ServicePlaces.maxServices) {
       whole[index].backgroundErrors = background.groups(of: whole[index])
       timelines[index].backgroundErrors = whole[index].backgroundErrors
+      whole[index].addLostRoutes(areIntended: removesRoute)
+      timelines[index].addLostRoutes(areIntended: removesRoute)
     }
     return OutagePeriods(
       timelines, withDeletedLogs: whole, now: evidence.selection?.end ?? now,
@@ -192,7 +195,8 @@ final class StackTimelines {
     { [model] kind, burst, service in
       guard var symptom = logs[service]?.symptom(of: kind, in: burst) else { return nil }
       let (text, known) = (symptom.text, symptom.failureClass)
-      let hosts = addresses.services(in: text, acceptsBareNames: known?.isAboutPeer == true)
+      let isOfConnection = known?.isAboutPeer == true || known == .tls
+      let hosts = addresses.services(in: text, acceptsBareNames: isOfConnection)
       // A client library has the name of its server: `redis.exceptions.ResponseError: OOM`.
       let module = String(text.prefix(while: \.isLetter))
       let isLibrary = known != nil && text.hasPrefix(module + ".") && logs[module] != nil

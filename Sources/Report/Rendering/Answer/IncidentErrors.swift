@@ -92,7 +92,7 @@ struct IncidentErrors {
       let margins = [start.seconds(since: first), last.seconds(since: end)]
       // A client without requests of its own shows its part only by the times of its errors.
       let spansIncident =
-        !entry.isWarning && burst.seconds ?? 0 > Sighting.tolerance
+        burst.seconds ?? 0 > Sighting.tolerance
         && margins.allSatisfy { margin in margin <= Sighting.tolerance }
       guard margins.allSatisfy({ margin in margin >= -Sighting.tolerance }),
         spansIncident || event.group == entry || event.incident.services.contains(entry.service)

@@ -6,8 +6,10 @@ extension TriageReport {
   private static let keptLineWidth = 240
   /// What the files and the containers show of each present fault; call it on a redacted report.
   ///
-  /// `isObserved` tells the causes that no log would show later.
-  package func sightings(at now: Timestamp, isObserved: (FoundCause) -> Bool) -> [Sighting] {
+  /// `keep` adds to a sighting what it keeps of the cause.
+  package func sightings(
+    at now: Timestamp, keep: (FoundCause, _ headline: String, Incident, inout Sighting) -> Void
+  ) -> [Sighting] {
     guard assessment.verdict == .faulty else { return [] }
     return Story(self).incidents.filter { event in event.kind == .present }.map { event in
       let time =
@@ -15,14 +17,12 @@ extension TriageReport {
         ?? (event.incident.kind == .down ? now : event.group?.extent.last.time ?? now)
       var sighting = Sighting(of: event.incident.root, first: time, last: time)
       sighting.kind = event.incident.kind
+      sighting.front = event.outage?.front
       sighting.line = event.line?.evidence
       sighting.line?.text = event.lineText(width: Self.keptLineWidth) ?? ""
       sighting.place = event.fault?.placeLine
       sighting.change = event.fault?.blamedChanges.first(where: Self.isLead)
-      if let cause = event.fault?.cause, isObserved(cause) {
-        if event.outage == nil { sighting.first = min(time, event.first ?? time) }
-        sighting.fact = Sighting.Fact(id: cause.id, text: event.headline)
-      }
+      if let cause = event.fault?.cause { keep(cause, event.headline, event.incident, &sighting) }
       return sighting
     }
   }

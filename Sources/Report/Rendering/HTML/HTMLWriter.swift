@@ -54,10 +54,11 @@ enum HTMLWriter {
       return items.isEmpty ? "" : list(items, kind)
     case .table(let columns, let rows):
       guard !columns.isEmpty, !rows.isEmpty else { return "" }
-      let head = columns.map { "<th scope=\"col\">\(HTMLText.escaped($0))</th>" }.joined()
+      let labels = columns.map { HTMLText.escaped($0) }
+      let head = labels.map { "<th scope=\"col\">\($0)</th>" }.joined()
       let body = rows.prefix(maxRows).map { row in
-        let cells = row.map { html($0) }.padded(to: columns.count)
-        return "<tr>" + cells.map { "<td>\($0)</td>" }.joined() + "</tr>\n"
+        let cells = zip(labels, row.map { html($0) }.padded(to: columns.count))
+        return "<tr>" + cells.map { "<td data-label=\"\($0)\">\($1)</td>" }.joined() + "</tr>\n"
       }
       return "<div class=\"scroll\"><table><thead><tr>\(head)</tr></thead><tbody>\n"
         + "\(body.joined())</tbody></table></div>\(HTMLText.more(rows.count - maxRows))\n"

@@ -22,10 +22,10 @@ package struct ErrorTable {
     return page.text
   }
 
-  /// The work, and the errors of no incident; beside those of an incident they are folded.
+  /// The work, unless the chart also counts deleted logs, and the errors of no incident.
   func section(of errors: IncidentErrors, isWhole: Bool, isBroken: Bool) -> Section {
-    let scope = list.entries.allSatisfy(\.remembered.isEmpty) ? "" : "In the logs that are left: "
-    let facts = [work.map { scope + $0 + "." } ?? "", omission].filter { !$0.isEmpty }
+    let totals = list.entries.allSatisfy(\.remembered.isEmpty) ? work : nil
+    let facts = [totals.map { $0 + "." } ?? "", omission].filter { !$0.isEmpty }
     let isBackground =
       !errors.byIncident.allSatisfy(\.isEmpty)
       && errors.background.allSatisfy { entry in entry.status != .current }

@@ -93,7 +93,7 @@ extension ReportPage {
       ? "the stack" : Phrase.list(event.incident.services.sorted(), max: 4)
   }
 
-  /// One sentence; it names a change only if the error is about that change.
+  /// One sentence; it names a change only if the error is about it, or a report blamed it.
   private func cause(of event: Story.Event) -> String {
     var sentence = event.headline
     // The title of a cause does not say which variable or file is meant, but a short exception does.
@@ -102,8 +102,8 @@ extension ReportPage {
     {
       sentence += " (\(group.error.text))"
     }
-    guard let sighting = event.incident.sighting, sighting.fact == nil,
-      let change = sighting.change, change.matchesError == true
+    guard let seen = event.incident.sighting, seen.fact == nil, let change = seen.change,
+      change.matchesError == true || seen.isChangeBlamed == true, !sentence.hasSuffix(change.place)
     else { return sentence }
     return "\(sentence), after a change to \(change.place)"
   }

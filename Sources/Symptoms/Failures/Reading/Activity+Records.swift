@@ -55,6 +55,7 @@ extension Activity {
       status: status, seconds: seconds, hash: work.routeKind,
       segments: work.path?.count(of: "/") ?? 0,
       at: place, isAnsweredProbe: isAnsweredProbe, spread: work.spread,
+      exactPath: work.path?.withBytes { bytes in FNV.hash(bytes) },
       route: { work.map(\.string).name },
       sample: { event.evidence })
   }

@@ -4,8 +4,9 @@ import Interpretation
 
 /// The routes on which a real client fails or is turned away, whatever the others do.
 ///
-/// A scanner, a wrong password and a missing page are refused too. So only two refusals count: a
-/// write to a path that the site serves, and a redirect that a client follows until it gives up.
+/// A scanner, a wrong password and a missing page are refused too. So only these refusals count: a
+/// write to a path that the site serves, a redirect that a client follows until it gives up, and a
+/// ``LostRoute``.
 struct FailingRoutes {
   let activity: Activity
   let scans: PathScans
@@ -26,7 +27,7 @@ struct FailingRoutes {
     let all = activity.routes.filter { !$0.text.isEmpty }.compactMap {
       failure(of: $0) ?? refusal(of: $0) ?? loop(of: $0)
     }
-    let latestFirst = all.sorted { left, right in
+    let latestFirst = (all + lostRoutes).sorted { left, right in
       left.symptom.last.record > right.symptom.last.record
     }
     guard let latest = latestFirst.first else { return nil }
@@ -64,6 +65,15 @@ struct FailingRoutes {
     var found = Self.symptom(fault, burst, responses)
     (found.symptom.kind, found.symptom.isOfGateway) = (.failedRequests, isOfGateway)
     return found
+  }
+
+  private var lostRoutes: [(symptom: Symptom, line: Evidence?)] {
+    LostRoute.all(in: activity).filter(\.isOpen).map { lost in
+      let line = lost.route.usage?.lastNotFound
+      var symptom = Symptom(.refusedRequests, line?.text ?? "", in: lost.requests)
+      symptom.route = RouteFault(.lost, lost.outage(of: "", until: nil).state(of: ""))
+      return (symptom, line)
+    }
   }
 
   /// The responses of 404 have an entry of their own.
@@ -138,5 +148,5 @@ extension Activity.Route {
   package var isProbe: Bool { LoggedWork<String>.isProbe(route: text) }
 
   fileprivate var isRead: Bool { text.hasPrefix("GET ") || text.hasPrefix("HEAD ") }
-  fileprivate var path: Substring { text.drop { $0 != " " } }
+  var path: Substring { text.drop { $0 != " " } }
 }

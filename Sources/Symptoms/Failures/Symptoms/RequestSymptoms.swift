@@ -60,7 +60,7 @@ struct RequestSymptoms {
     if route.symptom.kind == .failedRequests {
       symptoms.removeAll { $0.symptom.kind == .failedRequests }
     }
-    if route.symptom.route?.kind == .tooLarge {
+    if [.tooLarge, .lost].contains(route.symptom.route?.kind) {
       symptoms.removeAll { $0.symptom.last == route.symptom.last }
     }
     symptoms.append(route)

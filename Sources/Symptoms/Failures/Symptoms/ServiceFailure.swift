@@ -322,7 +322,7 @@ extension LogAnalysis {
       switch symptom.route?.kind {
       case .forbidden: "http/writes-forbidden"
       case .redirectLoop: "http/redirect-loop"
-      case .tooLarge, .serverError, nil: nil
+      case .tooLarge, .serverError, .lost, nil: nil
       }
     let ids = [isRefused ? "http/requests-refused" : "http/requests-failing", manner]
     return ids.compactMap { $0 }.map { id in

@@ -81,9 +81,12 @@ package struct BackgroundErrors {
     let words = group.sample.text.split { character in " \"'?,".contains(character) }
     return activity.routes.contains { route in
       guard route.responses.first?.kind == .notFound,
-        let path = route.text.split(separator: " ").last, path != "/", words.contains(path)
+        let path = route.text.split(separator: " ").last, path != "/"
       else { return false }
-      return Self.isUnknownPath(route, in: activity)
+      // A web server puts its own folder before the path of the request.
+      let isOfRequest = Self.coincide(route.responses.first?.first, group.first)
+      return words.contains { word in word == path || isOfRequest && word.hasSuffix(path) }
+        && Self.isUnknownPath(route, in: activity)
     }
   }
 

@@ -16,9 +16,10 @@ extension OutageOnset {
       ? OutagePolicy.maxDeployment : OutagePolicy.maxInterruption
     let isBrief =
       outage.countsRequests && last.seconds(since: first) <= limit
-    // A log that began before the failures shows that no repair has replaced its container.
+    // A container whose log began before the failures was not replaced by a repair.
     let isFirstRun = outage.restarted.compactMap(service).contains { service in
-      service.log.start?.seconds(since: first) ?? .infinity <= OutagePolicy.lead
+      let start = service.log.start.map { start in max(start, service.container?.created ?? start) }
+      return start?.seconds(since: first) ?? .infinity <= OutagePolicy.lead
         && service.container?.finished == nil
     }
     let age = services.compactMap(\.log.start).min().map(last.seconds(since:)) ?? .infinity

@@ -130,7 +130,11 @@ struct OutageOnset {
   }
 
   private func newLines(among all: [Outage], _ read: OutagePeriods.LineReader) -> [Line] {
-    let found = newKinds(among: all) { _, kind in kind.role.isTrouble }
+    // The server that a lost route now leads to rightly finds nothing.
+    let found = newKinds(among: all) { service, kind in
+      outage.isNotFound
+        ? kind.role == .error && outage.services.contains(service.name) : kind.role.isTrouble
+    }
     let likeliest = found.sorted { left, right in
       guard left.kind.role == right.kind.role else { return left.kind.role < right.kind.role }
       return left.burst.count > right.burst.count

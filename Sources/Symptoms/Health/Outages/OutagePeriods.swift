@@ -30,8 +30,7 @@ package struct OutagePeriods {
     let all = onsets(
       of: outagesOfWork(now: now).compactMap(endedWithItsContainer).flatMap(dividedByFault))
     ofWork = all.filter { period in
-      !period.outage.isOfWaiting
-        || !isIgnored(period.outage.id, RootSearch.incident(of: period).root)
+      !period.outage.isSilent || !isIgnored(period.outage.id, RootSearch.incident(of: period).root)
     }
     ignored = all.count - ofWork.count
   }
@@ -100,7 +99,7 @@ package struct OutagePeriods {
       }
     }
     let kinds: [[Outage]] = [
-      failed, waits.flatMap(\.abandoned), gaps.flatMap(\.down),
+      failed, services.flatMap(\.lostRoutes), waits.flatMap(\.abandoned), gaps.flatMap(\.down),
       gaps.flatMap(\.stalled), gaps.flatMap(\.skipped), waits.flatMap(\.slow),
     ]
     var found: [Outage] = []

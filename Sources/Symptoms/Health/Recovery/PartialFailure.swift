@@ -8,12 +8,18 @@ package struct PartialFailure: Sendable {
   /// The successes of the route since the last failure.
   package let successesSince: Int
 
+  /// The successes in a row that end it; those of other ids than the failed ones prove less.
+  let successesNeeded: Int
+
   /// Nil if the route's last fault failed every attempt, or if its failures are strays.
   init?(of route: Activity.Route, errors: [ErrorGroup]) {
     let recent = Self.lastFault(among: route.failures.kept.suffix(Bursts.newestRuns))
     let runs = Self.runsOfLastError(among: recent, errors)
-    guard runs.count > 1, let first = runs.first?.first, let last = runs.last else { return nil }
+    guard let first = runs.first?.first, let last = runs.last else { return nil }
+    let isUntried = route.usage?.hasUntriedPaths(after: last) == true
+    guard runs.count > 1 || isUntried else { return nil }
     rate = FailureRate(of: runs)
+    successesNeeded = max(rate.successesNeeded, isUntried ? HealthPolicy.longSeries : 1)
     failures = Burst(first: first, last: last.last, count: rate.failures)
     successesSince = route.successes - last.last.successes
 

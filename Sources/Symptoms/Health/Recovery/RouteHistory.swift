@@ -20,7 +20,7 @@ package struct RouteHistory: Sendable {
 
   /// The failures from which it has not recovered; nil if it works.
   package var unresolvedFailures: Burst? {
-    guard successesInRow < rate.successesNeeded else { return nil }
+    guard successesInRow < partialFailure?.successesNeeded ?? 1 else { return nil }
     return partialFailure?.failures ?? route.openFailures
   }
 

@@ -164,7 +164,7 @@ package struct WorkHistory: Sendable {
     }
     let route = history.route
     let lastFailure = route.failures.kept.last?.last
-    let needed = max(history.rate.successesNeeded, former.rate.successesNeeded)
+    let needed = max(history.partialFailure?.successesNeeded ?? 1, former.rate.successesNeeded)
     let missing = max(0, needed - history.successesInRow)
     let recordOfSuccess = route.lastSuccess?.record ?? 0
     let refusals = histories.compactMap(\.unresolvedRefusals).first

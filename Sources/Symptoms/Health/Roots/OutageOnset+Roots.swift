@@ -15,19 +15,30 @@ extension OutageOnset {
     return found.count > 1 ? found : nil
   }
 
-  /// Whether failures of the front can come from a service; not if that fails to get the front's URL.
+  /// Whether failures of the front can come from a service; not from its client, or one that works.
   func mayCause(_ name: String) -> Bool {
     if let reach { return reach.contains(name) }
+    guard name != outage.front, let activity = service(name)?.activity else { return true }
     let urls = ["://\(outage.front)/", "://\(outage.front):"]
-    let failing = service(name)?.activity.routes.filter { $0.failures.count > 0 } ?? []
-    return name == outage.front
-      || !failing.contains { route in urls.contains { route.text.contains($0) } }
+    let failing = activity.routes.filter { $0.failures.count > 0 }
+    let isClient = failing.contains { route in urls.contains { route.text.contains($0) } }
+    guard !isClient else { return false }
+    return service(outage.front)?.isProxy == true || outage.services.contains(name)
+      || !worksMeanwhile(activity) || activity.failures.kept.contains(where: isSeriesWithin)
+      || lines.contains { line in line.symptom.peers.contains(name) }
+  }
+
+  private func worksMeanwhile(_ activity: Activity) -> Bool {
+    activity.intervals.all.contains { interval in
+      interval.counts.requests > 0
+        && outage.overlaps(activity.intervals.start(of: interval), nil, within: -OutagePolicy.lag)
+    }
   }
 
   func isBehindFront(_ name: String) -> Bool { name != outage.front && mayCause(name) }
 
   /// The first of those services behind the front that needs none of the others.
-  private func innermost(of names: [String]) -> String? {
+  func innermost(of names: [String]) -> String? {
     let behind = names.filter(isBehindFront)
     return behind.first { service($0)?.dependencies.isDisjoint(with: behind) == true }
   }
@@ -43,21 +54,6 @@ extension OutageOnset {
       mayCause(service.name)
         && !lines.contains { $0.name == service.name && !$0.symptom.peers.isEmpty }
     }?.name
-  }
-
-  /// The first service behind the front that was restarted during the failures.
-  ///
-  /// Where no connection is known, one that served all its requests meanwhile is unrelated.
-  var restartedServer: String? {
-    let mayBeUnrelated = reach == nil && service(outage.front)?.isProxy == false
-    return outage.restarted.filter(isBehindFront).first { name in
-      guard mayBeUnrelated, let server = service(name), server.activity.failures.kept.isEmpty else {
-        return true
-      }
-      return !server.log.successes.contains { success in
-        outage.overlaps(success.time, nil, within: -OutagePolicy.lag)
-      }
-    }
   }
 
   /// The node of a cluster that its peers missed: the only one to restart, or the silent one that they name.
@@ -158,12 +154,8 @@ extension OutageOnset {
       let slow = activity.routes.filter { outage.slowWork.map(\.route).contains($0.text) }
         .compactMap(\.timing?.longWork.first?.bursts)
       let errors = activity.kinds.filter { $0.role == .error }.map(\.bursts)
-      let works = activity.intervals.all.contains { interval in
-        interval.counts.requests > 0
-          && outage.overlaps(activity.intervals.start(of: interval), nil, within: -OutagePolicy.lag)
-      }
       return ([activity.failures] + slow + errors).flatMap(\.kept).contains(where: isSeriesWithin)
-        || activity.requests > 0 && !works
+        || activity.requests > 0 && !worksMeanwhile(activity)
     }
     return faulty.count == 1 ? faulty.first?.key : nil
   }

@@ -157,30 +157,18 @@ extension RootSearch {
     if let client { link(server, to: client, .witness) }
   }
 
-  /// Links connection errors to the most likely root if their address maps to no service.
+  /// An unknown address is that of the only service that has ended, or logs an error for each attempt.
   mutating func linkUnmappedAddresses() {
-    let open = roots
-    let witnessed = links.values.filter { $0.role == .witness }.map(\.target).min()
-    let likeliest: TroubledService? =
-      open.first { !$0.mayBeBlocked } ?? open.first { !$0.lacksPeer }
-      ?? witnessed.flatMap { services[$0] }
-    // The engine forgets the address of a container that has ended.
-    let ended = open.first { $0.isInspected && $0.severity == .crashed }
-    let needed = Set(ordered.flatMap(\.dependencies))
-    for service in ordered where service.lacksPeer {
-      let isRefused = service.isUp && service.symptom?.failureClass == .connectionRefused
-      guard let root = likeliest ?? (isRefused ? ended : nil) else { continue }
-      // A server without dependencies logs such errors about its clients.
-      let isServer = service.isInspected && service.isUp && needed.contains(service.name)
+    let (open, needed) = (roots, Set(ordered.flatMap(\.dependencies)))
+    for service in ordered where service.lacksPeer && service.dependencies.isEmpty {
+      let peers = open.filter { other in other.hasEnded || other.answersEachError(of: service) }
       // The loopback of a known container leads to no other service. A Host header is no target.
       let text = service.symptom?.text.split(separator: #", host: ""#).first ?? ""
       let words = text.split { !$0.isLetter && !$0.isNumber && $0 != "." }
-      if service.isInspected, words.contains("localhost") || words.contains("127.0.0.1") {
-        continue
-      }
-      if service.dependencies.isEmpty || service.isStartRefusedByPeer, !isServer {
-        link(service, to: root, .blocked)
-      }
+      let isLocal = words.contains("localhost") || words.contains("127.0.0.1")
+      // A server without dependencies logs such errors about its clients.
+      if service.isInspected, isLocal || needed.contains(service.name) { continue }
+      if peers.count == 1 { link(service, to: peers[0], .blocked) }
     }
   }
 
@@ -195,19 +183,6 @@ extension RootSearch {
     for (server, group) in clients.sorted(by: { $0.key < $1.key }) where group.count > 1 {
       for client in group.dropFirst() { link(client, to: group[0], .member) }
       sharedServers[root(of: group[0].name)] = server
-    }
-  }
-
-  mutating func linkRefusalsOfUnknownClients() {
-    let needed = Set(links.values.map(\.target))
-    let roots = roots.filter(\.isUp)
-    guard let client = roots.first(where: { $0.symptom?.kind == .line }), let onset = client.since
-    else { return }
-    for server in roots where server.symptom?.kind == .refusedRequests {
-      let apart = server.since.map { abs($0.seconds(since: onset)) } ?? .infinity
-      if apart <= HealthPolicy.sameEvent, !needed.contains(server.name) {
-        link(server, to: client, .witness)
-      }
     }
   }
 }

@@ -74,8 +74,10 @@ struct RootSearch {
     guard links[service.name] == nil, root(of: other.name) != service.name else { return }
     guard role != .blocked || !other.hasOnlyLostConnection else { return }
     guard !concurrentRoots.isSuperset(of: [service.name, root(of: other.name)]) else { return }
-    let isNamed = service.dependencies.union(service.mentioned).contains(other.name)
-    links[service.name] = Link(target: other.name, role: role, isKnown: isKnown || isNamed)
+    let isKnown = isKnown || service.dependencies.union(service.mentioned).contains(other.name)
+    // A program that has died of its own error follows no other by a guess.
+    guard role != .blocked || isKnown || !service.hasEnded else { return }
+    links[service.name] = Link(target: other.name, role: role, isKnown: isKnown)
   }
 
   /// Links those that show a period or name its origin, unless they or their other servers are down.
@@ -161,11 +163,11 @@ struct RootSearch {
       let isOutage = severity == .stopped || root.harm == .failsRequests && !affected.isEmpty
       let harm = isOutage ? .dead : harms.max() ?? root.harm
       let onset = root.since?.nanoseconds ?? .min
-      // Of two doubtful errors, an exception more likely ended a program than a server's remark did.
-      let isDoubtfulButRaised = harm == .doubtful && root.symptom?.isException == true
+      // An exception more likely ended a program than a remark did; a missing peer is less often first.
+      let isLikelier = harm == .doubtful ? root.symptom?.isException == true : !root.lacksPeer
       return (
         incident: withPeriod(incident),
-        rank: (harm, affected.isEmpty ? 0 : 1, severity, isDoubtfulButRaised ? 1 : 0, onset)
+        rank: (harm, affected.isEmpty ? 0 : 1, severity, isLikelier ? 1 : 0, onset)
       )
     }
     return ranked.sorted { first, second in first.rank > second.rank }.map(\.incident)

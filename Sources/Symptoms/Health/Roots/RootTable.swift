@@ -27,6 +27,10 @@ enum RootTable {
     .period(.logged) { $0.endedServer.flatMap($0.raisingExceptions) },
     // Redis is killed for its memory again and again.
     .period(.ended) { $0.endedServer },
+    // A proxy and its application both answer 404 to a route that they served before.
+    .period(.failedRequests) {
+      $0.outage.isNotFound ? $0.innermost(of: $0.outage.services.sorted()) ?? $0.outage.front : nil
+    },
     // The application logs `cache:6379: OOM command not allowed`.
     .period(.named) { $0.namedPeer { !$0.service.isProxy } },
     // The checkout is slow, and so are the quotes that it asks for, or the queries of its database.
@@ -36,7 +40,7 @@ enum RootTable {
     // PostgreSQL begins to log `No space left on device`.
     .period(.logged) { $0.deepestOwnError?.name },
     // The application was deployed, failed, and was deployed again; its log went with it.
-    .period(.restarted) { $0.restartedServer },
+    .period(.restarted) { $0.outage.restarted.first(where: $0.isBehindFront) },
     // The application answers 500 without a word, and the proxy passes that on.
     .period(.failedRequests) { $0.failingBehindFront },
     // PostgreSQL logs `column "stock" does not exist`, and nothing shows which client sent that.
@@ -53,8 +57,6 @@ enum RootTable {
     .services { $0.linkRefusedLogins() },
     // In logs alone: `dial tcp 172.25.0.3:8000: connect: connection refused`.
     .services { $0.linkUnmappedAddresses() },
-    // A server's 4xx responses begin together with the errors of another service.
-    .services { $0.linkRefusalsOfUnknownClients() },
     // The host's disk is full, or two clients miss one server outside of the stack.
     .services { $0.linkMembers(by: \.sharedReason, within: HealthPolicy.minQuiet) },
     // Two clients are turned away by one server that shows no trouble itself.

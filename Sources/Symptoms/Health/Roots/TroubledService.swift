@@ -64,6 +64,7 @@ struct TroubledService {
     harm =
       facts.isDead
       ? .dead : severity != .failing ? .doubtful : failsRequests ? .failsRequests : .noisy
+    if severity == .recovering, symptom.map(timeline.mayDie) == true { harm = .noisy }
     since = [status.since, since].compactMap { $0 }.min()
     leadsOutage = facts.symptomFacts.contains { $0.beganWithOutage && $0.symptom == symptom }
     var message = facts.container == nil ? timeline.faults.first?.message : nil
@@ -123,6 +124,7 @@ struct TroubledService {
   /// The nodes of a cluster are one group, and so are all stopped services.
   var group: String? { timeline.cluster ?? (severity == .stopped && !isWaiting ? "" : nil) }
   var isUp: Bool { severity < .stopped }
+  var hasEnded: Bool { !isUp || harm == .dead }
 
   /// Whether the engine could not reach what its start needs, such as the server of a log driver.
   var isStartRefusedByPeer: Bool {
@@ -156,6 +158,12 @@ struct TroubledService {
       && timeline.symptoms.contains { own in
         own.kind == .line && own.level >= .error && own.isSeries
       }
+  }
+
+  func answersEachError(of client: TroubledService) -> Bool {
+    guard let own = symptom, let other = client.symptom, !lacksPeer else { return false }
+    let apart = abs(own.last.seconds(since: other.last) ?? .infinity)
+    return own.count == other.count && apart <= HealthPolicy.sameRequest
   }
 
   /// Whether it raises an exception in which nothing points to a peer.

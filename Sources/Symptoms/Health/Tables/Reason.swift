@@ -148,7 +148,7 @@ struct Reason {
   static func notRetried(_ facts: ServiceFacts) -> Reason {
     let waiting: [Symptom] = facts.symptoms(.awaitingRetry)
     let own: [SymptomFacts] = facts.symptomFacts.filter { waiting.contains($0.symptom) }
-    var text = "restarted after its last error, and has logged no success since"
+    var text = "restarted after its last error, and has not shown yet that it works again"
     if let other = facts.stack.lastStarted, other != facts.timeline.name,
       own.allSatisfy(\.precedesOnlyStartOfOther)
     {
@@ -206,7 +206,8 @@ struct Reason {
 
   static func recovered(_ facts: ServiceFacts) -> Reason {
     let trouble = facts.pastTrouble
-    return Reason("\(trouble?.cause.text ?? "failed"), and works again", since: trouble?.until)
+    let past = trouble?.kind == .down ? trouble?.cause.text : nil
+    return Reason("\(past ?? "was in an incident"), and works again", since: trouble?.until)
   }
 
   static func healthy(_ facts: ServiceFacts) -> Reason {

@@ -104,10 +104,10 @@ struct ServiceFacts {
 
   var runs: ServiceRuns { ServiceRuns(timeline, at: stack.now) }
 
-  /// The open period in which its work is slow, stands still or is abandoned.
+  /// The open period in which its work is slow, stands still, is abandoned or has lost its route.
   var waitingWork: Outage? {
     stack.outages.first { outage in
-      outage.status == .ongoing && outage.isOfWaiting && outage.services.contains(timeline.name)
+      outage.status == .ongoing && outage.isSilent && outage.services.contains(timeline.name)
     }
   }
 

@@ -58,7 +58,7 @@ extension SymptomFacts {
 
   /// Whether the run that logged it had started well, so that another good start proves nothing.
   var isOfStartedRun: Bool {
-    if isOfRunWithoutHead { return true }
+    if isOfRunWithoutHead || endedWorkingRun { return true }
     guard isError, !symptom.isAboutPeer, let firstReady = log.firstReady, let ready = log.ready,
       firstReady.record < symptom.first.record, !isFarBack
     else { return false }
@@ -95,6 +95,15 @@ extension SymptomFacts {
     return (log.successes + log.probes).contains { answer in
       symptom.last.record <= answer.record && answer.record < firstReady.record - 1
     }
+  }
+
+  /// Whether a program that had worked for a while died of it, as far as its log alone shows.
+  private var endedWorkingRun: Bool {
+    guard service.isLogOnly, isFatal, !isStored, !isFarBack, log.starts <= 2, let ready = log.ready,
+      (1...HealthPolicy.lastRecords).contains(ready.record - symptom.last.record),
+      let start = ([log.firstReady, log.successes.first].compactMap { $0?.time }).min()
+    else { return false }
+    return seconds(from: start, to: symptom.first.time) ?? 0 > HealthPolicy.startPeriod
   }
 
   /// Whether a logger reported it well into the first run, and not during a shutdown or a reload.

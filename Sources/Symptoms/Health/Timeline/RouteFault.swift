@@ -5,8 +5,7 @@ package struct RouteFault: Equatable, Sendable {
     case forbidden
     /// A body gets 413.
     case tooLarge
-    case redirectLoop
-    case serverError
+    case redirectLoop, serverError, lost
   }
 
   package let kind: Kind

@@ -50,9 +50,14 @@ struct ActivityTests {
     }
   }
 
-  @Test(arguments: 0..<6) func thePartsOfALogGiveWhatTheWholeDoes(seed: Int) {
+  /// In a full table, a part forgets the 404s that come before its first other response of a route.
+  @Test(arguments: 0..<6, [true, false])
+  func thePartsOfALogGiveWhatTheWholeDoes(seed: Int, isTableFull: Bool) {
     var random = SeededGenerator(seed: seed)
-    let entries = Self.overflowing(&random, hasTimes: seed > 1)
+    var entries = Self.overflowing(&random, hasTimes: seed > 1, kinds: isTableFull ? 300 : 60)
+    for index in entries.indices where isTableFull && entries[index].status == 404 {
+      entries[index].kind += 1000
+    }
     let cuts = [0] + (0..<3).map { _ in random.below(entries.count) }.sorted() + [entries.count]
     var merged = Activity()
     for (start, end) in zip(cuts, cuts.dropFirst()) {

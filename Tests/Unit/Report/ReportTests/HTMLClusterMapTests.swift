@@ -60,7 +60,7 @@ struct HTMLClusterMapTests {
       collection: "C", name: "s", factor: 2, nodes: nodes, assigned: assigned)
     let html = Self.html(
       [Self.node("a", leader: "a"), Self.node("b", leader: "a", isReachable: isReachable)], [shard])
-    let row = html.split(separator: "<td>2</td>").last ?? ""
+    let row = html.split(separator: #"factor">2</td>"#).last ?? ""
     #expect(row.split(separator: "</td>").dropFirst().first?.contains(cell) == true, "\(row)")
   }
 

@@ -48,7 +48,7 @@ struct HTMLRendererTests {
     }
     let html = HTMLRenderer().renderAnswer(report)
     #expect(html.contains("The fault begins at api.") == hasDependencies)
-    #expect(html.contains("<td>answers 502</td>"))
+    #expect(html.contains(#"<td data-label="why">answers 502</td>"#))
   }
 
   @Test func aCycleOfDependenciesIsDrawn() {

@@ -80,11 +80,23 @@ struct RootTableTests {
       "an address that nothing maps", failing("api", .refused()), crashed("db"), gives: "db < api"
     ),
     Case(
-      "refusals that begin with a client's errors", failing("api", .error),
-      failing("model", .requests(.refusedRequests)), gives: "api"),
+      "but not behind a service that only logs errors", failing("api", .refused()),
+      failing("search", .error, from: 110), gives: "search", "api"),
     Case(
-      "refusals that begin later", failing("api", .error),
-      failing("model", .requests(.refusedRequests), from: 110), gives: "model", "api"),
+      "unless it logs one for each attempt", failing("api", .refused()), failing("db", .error),
+      gives: "db < api"),
+    Case(
+      "nor behind one of two that have died", failing("api", .refused()), crashed("db"),
+      crashed("cache", noKey), gives: "cache", "db", "api"),
+    Case(
+      "a service that died follows nobody by a guess", crashed("api", .refused()),
+      failing("search", .error), gives: "api", "search"),
+    Case(
+      "but follows the one that it names", crashed("api", .refused(by: "db")), crashed("db"),
+      gives: "db < api"),
+    Case(
+      "refusals that only begin with the errors of another service", failing("api", .error),
+      failing("model", .requests(.refusedRequests)), gives: "model", "api"),
     Case(
       "a server that calls nobody follows nobody", failing("api", .refused()),
       failing("proxy", .refused(by: "api")), crashed("db"), gives: "db", "api < proxy"),
@@ -106,7 +118,7 @@ struct RootTableTests {
   func anErrorAboutTheOwnLoopbackFollowsNoOtherService(host: String, incidents: Int) {
     let refused = MadeTimeline.Entry.bad("dial \(host):6379: refused", .error, .connectionRefused)
     let client = MadeTimeline.running().logs(refused, every: 1, 100...130)
-    let other = MadeTimeline.running("ledger").logs(.error, every: 1, 100...130)
+    let other = Self.crashed("ledger")
     #expect(MadeTimeline.health([client, other], at: 130).incidents.count == incidents)
   }
 

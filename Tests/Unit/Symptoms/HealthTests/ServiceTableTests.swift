@@ -78,11 +78,11 @@ struct ServiceTableTests {
     Case(restartedByHand(startedAgain: true), .failing, "has crashed: exit status 1"),
     Case(restartedByHand(startedAgain: false), .stopped, "was stopped"),
     Case(
-      afterEarlierRun.logs(.ready, at: [60]), .recovered,
-      "ended its earlier run with an error, and works again"),
+      afterEarlierRun.logs(.ready, at: [60]), .recovering,
+      "restarted after its last error, and has not shown yet that it works again"),
     Case(
       afterEarlierRun.logs(.work, every: 1, 60...90), .recovering,
-      "restarted after its last error, and has logged no success since"),
+      "restarted after its last error, and has not shown yet that it works again"),
     Case(afterEarlierRun.logs(.fatal, at: [60]), .failing, "logged an error at the end of its log"),
     Case(
       .running().logs(.ready, at: [1]).logs(.error, every: 0.1, 50...51).logs(
@@ -116,10 +116,10 @@ struct ServiceTableTests {
     Case(
       .running().logs(.ready, at: [1]).logs(.error, every: 1, 50...60).logs(
         .work, every: 1, 61...100), .recovered,
-      "logged an error 11 times, and works again"),
+      "was in an incident, and works again"),
     Case(
       .running(since: 90).logs(.ready, at: [1]).logs(.error, at: [50]), .recovering,
-      "restarted after its last error, and has logged no success since"),
+      "restarted after its last error, and has not shown yet that it works again"),
     Case(.logAlone().logs(.error, at: [100]), .suspect, "logged an error at the end of its log"),
     Case(
       .logAlone().logs(.error, every: 1, 90...100), .suspect,

@@ -1,0 +1,71 @@
+import Testing
+
+/// A route that turns from 200 to 404 for all its clients is an outage.
+struct LostRouteTests {
+  private typealias Answer = (path: String, client: Int, status: Int)
+
+  /// Three minutes of a busy page, and of one further request each second.
+  private func log(until end: Int = 180, _ answer: (Int) -> [Answer]) -> TimedStackLog {
+    var log = TimedStackLog()
+    for second in 0..<end {
+      for (path, client, status) in [("/home", 1, 200)] + answer(second) {
+        log.add(
+          "front-1", at: second, #"10.0.0.\#(client) - - "GET \#(path) HTTP/1.1" \#(status) 15"#)
+      }
+    }
+    return log
+  }
+
+  private func room(_ second: Int, isMissing: Bool) -> [Answer] {
+    [("/rooms/\(second % 5 + 1)", 1, isMissing ? 404 : 200)]
+  }
+
+  @Test func itIsAFaultWhileItLasts() throws {
+    let log = log { second in room(second, isMissing: second >= 140) }
+    #expect(try log.told() == ["front is failed"])
+    let report = try log.report("--width", "200")
+    #expect(report.hasPrefix("FAULTY") && report.contains("404 to GET /rooms/*"), "\(report)")
+  }
+
+  @Test func itsPeriodAndItsCountRemainAfterTheRepair() throws {
+    let log = log { second in room(second, isMissing: (60..<100).contains(second)) }
+    let ticket = try log.report("--format", "markdown")
+    #expect(ticket.contains("| 00:01:00 to 00:01:39 UTC | 40 requests failed"), "\(ticket)")
+    #expect(ticket.contains("360 requests, 40 failed"), "\(ticket)")
+  }
+
+  @Test func theServerToWhichItNowLeadsIsNotItsRoot() throws {
+    var log = log { second in room(second, isMissing: (60..<100).contains(second)) }
+    for second in 0..<180 { log.request(at: second) }
+    for second in 60..<100 { log.add("api-1", at: second, "WARNING Not Found: /rooms/1") }
+    #expect(try log.told() == ["front was failed"])
+  }
+
+  @Test func aRouteThatNeverWorkedIsNoOutage() throws {
+    let log = log { second in second % 4 == 0 ? room(second, isMissing: true) : [] }
+    #expect(try log.told() == [])
+  }
+
+  @Test func aDeletedItemIsNoOutage() throws {
+    let log = log { second in second < 140 ? room(second, isMissing: false) : [("/rooms/2", 1, 404)]
+    }
+    #expect(try log.told() == [])
+  }
+
+  @Test func aScannerThatTriesIdsAtAQuietTimeIsNoOutage() throws {
+    let log = log { second in
+      second < 140 ? room(second, isMissing: false) : [("/rooms/\(900 + second)", 66, 404)]
+    }
+    #expect(try log.told() == [])
+  }
+
+  @Test func aFewSecondsOfADeploymentAreNoOutage() throws {
+    let log = log { second in room(second, isMissing: (60..<72).contains(second)) }
+    #expect(try log.told() == [])
+  }
+
+  @Test func aLookupThatMostlyFindsNothingIsNoOutage() throws {
+    let log = log(until: 600) { second in room(second, isMissing: second % 21 != 0) }
+    #expect(try log.told() == [])
+  }
+}
