@@ -29,7 +29,7 @@ remedy:
       set: {image: '{postgres.old-image}'}
       of: postgres
       otherwise:
-        - do: 'Check which version created the data, and set the image to it. If there is no data yet, mount the volume at /var/lib/postgresql, which version {found.layout} and later require'
+        - do: 'Check which version created the data, and set the image to it. If there is no data yet, mount the volume at /var/lib/postgresql, as version 18 and later require'
           command: &version "{postgres.run:sh} -c 'cat /dev/null $(find /var/lib/postgresql -name PG_VERSION | head -1)'"
         - do: 'Check which version created the data, and set the image to that major version'
           command: *version

@@ -128,6 +128,7 @@ package struct TriageConclusion {
       inputs: stack.inputs)
     (report.decisive, report.code) = (explained.decisive, explained.code)
     Self.addFolder(of: observed, to: &report)
+    report.addRepositories(of: observed, logs: assessed.timelines.logs)
     report.activity = explained.activity
     report.errors = explained.errors
     report.addErrorToSummary()

@@ -113,7 +113,7 @@ extension Fault {
       (1...Self.maxLinesOfMessage).contains((next.line ?? 0) - (quote.evidence.line ?? 0))
     else { return }
     let words = ErrorWords(next.text)
-    let shown = ([headline] + facts).map(ErrorWords.init)
+    let shown = ([headline] + facts + errors.map(\.error.text)).map(ErrorWords.init)
     guard words.isSentence, !shown.contains(where: { words.sharesReason(with: $0) }) else { return }
     (quotes[0].isInHeadline, quotes[0].details) = (false, next.text)
   }

@@ -1,5 +1,4 @@
 import Basics
-import BuiltInPatterns
 import CauseSources
 import ComposeFile
 import Diagnosis
@@ -13,9 +12,6 @@ extension TriageConclusion {
   /// Adds to a report the project folder and its recent changes.
   static func addFolder(of stack: ObservedStack, to report: inout TriageReport) {
     report.changes = RecentChanges(stack: stack).all(in: report)
-    for root in stack.incidents.map(\.root) {
-      report.repositories[root] = repository(of: root, stack)
-    }
     report.isLive = stack.workspace?.isLive ?? false
     let site = stack.evidence.site
     report.folder = site.hasFiles ? stack.workspace?.folder : nil
@@ -35,18 +31,6 @@ extension TriageConclusion {
     }
     if let folder = site.settingsFolder { sentences.append("Mounted files are in \(folder).") }
     if !sentences.isEmpty { report.notes.append(sentences.joined(separator: " ")) }
-  }
-
-  /// Nil for a service that the project builds, whose errors are its own.
-  private static func repository(of name: String, _ stack: ObservedStack) -> SourceRepository? {
-    let written = stack.project?[service: name]
-    let container = stack.evidence.engine.inspections.values.first { $0.service == name }
-    guard written?.build == nil else { return nil }
-    if let image = container?.ownImage ?? written?.image?.value {
-      return SourceRepository(image: image, labels: container?.labels ?? [:])
-    }
-    let product = stack.known[name]?.product
-    return ImageCatalog.builtIn.products.first { known in known.name == product }?.repository
   }
 
   /// The parser's warnings that a diagnosis already reports, as compose's refusal of the files.

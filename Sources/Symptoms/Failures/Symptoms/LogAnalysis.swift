@@ -42,6 +42,8 @@ package struct LogAnalysis: Sendable {
 
   let service: Service
   let classifier: LineClassifier
+  /// The products that its image, its name or its banner shows.
+  package var products: Set<String> { classifier.products }
   /// The symptoms, the most relevant first.
   private(set) var entries: [Entry] = []
   /// The line that begins each run, if the log shows a restart loop.

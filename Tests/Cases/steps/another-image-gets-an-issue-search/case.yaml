@@ -5,3 +5,7 @@
 - run: logtriage ./built
   output:
     lacks: github.com
+# Without a project, the banner names the product.
+- run: logtriage ./banner.log
+  output:
+    has: https://github.com/grafana/grafana/issues
