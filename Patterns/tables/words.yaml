@@ -244,7 +244,7 @@
 - name: steps/common-names
   words: [nonetype, none, "null", undefined, "true", "false", error, message, string, object, list, dict, type, code, status,
     detail, value, data, length, javascript, typescript, postgresql, mysql, mariadb, mongodb, rabbitmq, clickhouse, openai,
-    websocket, github, graphql, utf-8]
+    reader, websocket, github, graphql, utf-8]
 
 # ExemptingVariable: whole words in the name of a variable that turns a protection off
 - name: advice/exempting-variables

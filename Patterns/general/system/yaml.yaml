@@ -1,4 +1,4 @@
-# Go's YAML library, in any program. ../docker/compose.yaml has the same messages for Compose itself.
+# The YAML libraries of Go and Java, in any program. ../docker/compose.yaml has Go's messages for Compose itself.
 rules:
   - match:
       - 'yaml: line {:int}: '
@@ -12,3 +12,15 @@ rules:
     examples:
       match:
         - 'Error loading config: yaml: line 4: did not find expected key'
+
+  - match: 'DuplicateKeyException: while constructing a mapping'
+    class: setting-invalid
+    title: A YAML file has the same key twice
+    fix: >-
+      Merge the two blocks into one; the log names the key and its line after "found duplicate key". Rebuild the image
+      if the file is copied into it.
+    examples:
+      match:
+        - 'org.yaml.snakeyaml.constructor.DuplicateKeyException: while constructing a mapping'
+      no-match:
+        - 'org.springframework.dao.DuplicateKeyException: could not execute statement'

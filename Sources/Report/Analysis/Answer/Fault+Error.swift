@@ -103,7 +103,8 @@ extension Fault {
 
   /// Whether a message reports a failure in more words than `Application run failed`.
   private static func saysWhatFailed(_ message: String) -> Bool {
-    message.split(separator: " ").count > 3 && DecidingWords.hasFailureWord(message)
+    let words = message.split(separator: " ").filter { word in word.allSatisfy(\.isLetter) }
+    return words.count > 3 && message.last != ":" && DecidingWords.hasFailureWord(message)
   }
 
   /// Quotes the line with which the message in the headline goes on, if the ranking has it second.

@@ -53,9 +53,12 @@ struct MessageWords {
     let others = tokens.dropFirst().map(Self.bare).filter {
       Self.isIdentifier($0) || Self.isFile($0)
     }
-    let addresses = outer.flatMap(Self.tokens).map(Self.bare).filter { $0.hasPrefix("localhost:") }
+    // The lines around a bare error may name the server that it is about.
+    let addresses =
+      outer.flatMap(Self.tokens).map(Self.bare).filter { $0.hasPrefix("localhost:") }
+      + objects.filter { object in object.contains(".") && !object.contains(where: \.isUppercase) }
     let names = (called.map(\.1) + [quoted].compactMap(\.self)).map(Self.bare)
-    return (names.prefix(called.count) + known + names + others + addresses + objects).map(
+    return (names.prefix(called.count) + known + names + others + addresses).map(
       Self.lastPart
     )
     .first { name in Self.isSearchable(name) && !services.contains(name) }

@@ -43,10 +43,10 @@ package enum Prose {
     return kept
   }
 
-  /// A sentence without the part before its colon, if a headline begins with the same.
+  /// A sentence without the part before its colon, if a headline has the same.
   package static func withoutLeadIn(_ sentence: String, of headline: String) -> String {
     guard let colon = sentence.firstRange(of: ": ") else { return sentence }
-    let isRepeated = headline.hasPrefix(sentence[..<colon.upperBound])
+    let isRepeated = headline.contains(sentence[..<colon.upperBound])
     guard isRepeated else { return sentence }
     let rest = sentence[colon.upperBound...]
     return (rest.hasPrefix("exit status ") ? "It ended with " : "") + rest
