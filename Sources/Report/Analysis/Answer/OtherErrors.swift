@@ -69,7 +69,11 @@ struct OtherErrors {
     let notes = faults.isEmpty ? report.assessment.services.flatMap(\.notes) : []
     let quotes = faults.flatMap(\.quotes)
     let texts = notes + quotes.map(\.evidence.text) + quotes.compactMap(\.details)
-    if texts.contains(where: { text in text.hasSuffix(entry.error.text) }) { return true }
+    let words = ErrorWords(entry.error.text)
+    let isQuoted = texts.contains { text in
+      text.hasSuffix(entry.error.text) || words.sharesReason(with: ErrorWords(text))
+    }
+    if isQuoted { return true }
     guard entry.responseStatus != nil else { return false }
     return faults.contains { fault in
       fault.services.contains(entry.service) && (fault.countedWork != nil || fault.errors.isEmpty)

@@ -19,7 +19,8 @@ struct ShippedPatternsTests {
       for end in ends where !prefixes.contains(where: end.hasPrefix) {
         let isKnown =
           end.hasSuffix("/*")
-          ? ids.contains { $0.hasPrefix(end.dropLast(1)) } : ids.contains(end)
+          ? ids.contains { $0.hasPrefix(end.dropLast(1)) }
+          : ids.contains(String(end.trimmingPrefix("~")))
         #expect(isKnown, "\(id) ends \(end), which no file names")
       }
     }
