@@ -149,6 +149,7 @@ struct RootSearch {
   /// The incidents in order: by harm, then by reach, severity and recency.
   var incidents: [Incident] {
     let groups = Dictionary(grouping: ordered) { root(of: $0.name) }
+    let newest = roots.filter { root in root.severity >= .suspect }.compactMap(\.since).max()
     let ranked = roots.map { root in
       let group = groups[root.name] ?? []
       let affected = group.filter { $0.name != root.name && links[$0.name]?.role != .witness }
@@ -165,9 +166,14 @@ struct RootSearch {
       let onset = root.since?.nanoseconds ?? .min
       // An exception more likely ended a program than a remark did; a missing peer is less often first.
       let isLikelier = harm == .doubtful ? root.symptom?.isException == true : !root.lacksPeer
+      // A job that has failed now and then for days is not what has just broken.
+      let age = root.since.flatMap { since in newest?.seconds(since: since) } ?? 0
+      let isChronic = harm == .failsRequests && age > HealthPolicy.day
       return (
         incident: withPeriod(incident),
-        rank: (harm, affected.isEmpty ? 0 : 1, severity, isLikelier ? 1 : 0, onset)
+        rank: (
+          isChronic ? 0 : 1, harm, affected.isEmpty ? 0 : 1, severity, isLikelier ? 1 : 0, onset
+        )
       )
     }
     return ranked.sorted { first, second in first.rank > second.rank }.map(\.incident)
