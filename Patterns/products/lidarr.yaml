@@ -92,7 +92,7 @@ rules:
     examples:
       match:
         - |
-          lidarr-1  | Error creating main database: database disk image is malformed
+          lidarr-1  | Error creating main database: malformed database schema
           lidarr-1 exited with code 1
       no-match:
         - 'Error creating main database: No space left on device'

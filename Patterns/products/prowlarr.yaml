@@ -48,7 +48,7 @@ rules:
     examples:
       match:
         - |
-          prowlarr-1  | Error creating main database: database disk image is malformed
+          prowlarr-1  | Error creating main database: malformed database schema
           prowlarr-1 exited with code 1
       no-match:
         - 'Error creating main database: No space left on device'

@@ -53,7 +53,7 @@ rules:
     examples:
       match:
         - |
-          radarr-1  | Error creating main database: database disk image is malformed
+          radarr-1  | Error creating main database: malformed database schema
           radarr-1 exited with code 1
       no-match:
         - 'Error creating main database: No space left on device'

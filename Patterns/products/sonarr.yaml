@@ -73,7 +73,7 @@ rules:
     examples:
       match:
         - |
-          sonarr-1  | Error creating main database: database disk image is malformed
+          sonarr-1  | Error creating main database: malformed database schema
           sonarr-1 exited with code 1
       no-match:
         - 'Error creating main database: Permission denied'

@@ -32,7 +32,7 @@ rules:
     examples:
       match:
         - |
-          tautulli-1  | Can't connect to the database: database disk image is malformed
+          tautulli-1  | Can't connect to the database: malformed database schema
           tautulli-1 exited with code 1
       no-match:
         - 'Can''t connect to the database: No space left on device'

@@ -26,7 +26,7 @@ rules:
     examples:
       match:
         - |
-          trilium-1  | Error during migration to version 228: SqliteError: database disk image is malformed
+          trilium-1  | Error during migration to version 228: SqliteError: malformed database schema
           trilium-1 exited with code 1
       no-match:
         - 'Error during migration to version 7: Permission denied'
