@@ -21,7 +21,7 @@ extension [ErrorList.Entry] {
     return atLine ?? own.first { entry in entry.has(line) }
       ?? own.last { entry in
         entry.extent.first.line <= number && line.text.contains(entry.error.text)
-          && ErrorWords(entry.error.text).isSentence
+          && (entry.error.type != nil || ErrorWords(entry.error.text).isSentence)
       }
   }
 }

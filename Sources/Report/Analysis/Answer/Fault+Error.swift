@@ -7,14 +7,16 @@ import ReportModel
 extension Fault {
   /// About two lines of a terminal; the rest of a longer error is quoted below the headline.
   private static let maxHeadlineError = 200
-  private static let maxLinesOfMessage = 6
 
   /// Gives each quote its group, and drops the quotes that add nothing to an earlier one.
   mutating func addErrors(_ entries: [ErrorList.Entry]) {
     var distinct: [Quote] = []
     for var quote in quotes {
       quote.group = entries.group(of: quote.evidence)
-      if !distinct.contains(where: quote.addsNothing) { distinct.append(quote) }
+      guard !distinct.contains(where: quote.addsNothing) else { continue }
+      // Another line of the same trace is not counted twice.
+      if distinct.contains(where: { earlier in earlier.group == quote.group }) { quote.group = nil }
+      distinct.append(quote)
     }
     quotes = distinct
   }
@@ -107,18 +109,6 @@ extension Fault {
     return words.count > 3 && message.last != ":" && DecidingWords.hasFailureWord(message)
   }
 
-  /// Quotes the line with which the message in the headline goes on, if the ranking has it second.
-  mutating func addContinuation(from candidates: [Evidence]) {
-    guard let quote = quotes.first, quote.isInHeadline, code == nil, remedy == nil,
-      let next = candidates.first, next.source == quote.evidence.source,
-      (1...Self.maxLinesOfMessage).contains((next.line ?? 0) - (quote.evidence.line ?? 0))
-    else { return }
-    let words = ErrorWords(next.text)
-    let shown = ([headline] + facts + errors.map(\.error.text)).map(ErrorWords.init)
-    guard words.isSentence, !shown.contains(where: { words.sharesReason(with: $0) }) else { return }
-    (quotes[0].isInHeadline, quotes[0].details) = (false, next.text)
-  }
-
   /// The words before the error.
   private func lead(of status: ServiceStatus, work: [String], isFile: Bool) -> String {
     let name = status.name
@@ -140,18 +130,20 @@ extension Fault.Quote {
       || ErrorWords(evidence.text).sharesReason(with: ErrorWords(other.evidence.text))
   }
 
-  /// Whether it is a part of the error of an earlier quote, or had ended long before that.
+  /// Whether it only repeats the error of an earlier quote, or had ended long before that.
   fileprivate func addsNothing(to earlier: Self) -> Bool {
     guard let known = earlier.group, let line = evidence.line, evidence.around == nil else {
       return false
     }
-    guard let group else {
-      let isInTrace =
-        evidence.source == known.sample.source && known.extent.first.line <= line
-        && line < known.sample.line ?? 0
-      return isInTrace || hasWords(of: earlier)
+    let isInTrace =
+      evidence.source == known.sample.source && known.extent.first.line <= line
+      && line < known.sample.line ?? 0
+    if known.code != nil, isInTrace || group == known { return true }
+    if !ErrorWords(evidence.text).isSentence || hasWords(of: earlier) { return true }
+    guard let group, group != known else {
+      return ErrorWords(evidence.text).sharesReason(with: ErrorWords(known.error.message))
     }
-    return group.isPart(of: known)
+    return group.id == known.id || group.isFragment || group.givesReason(of: known)
       || group.service != known.service
         && known.extent.last.seconds(since: group.extent.last) ?? 0 > Self.maxSecondsApart
   }

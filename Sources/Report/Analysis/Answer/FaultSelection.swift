@@ -60,7 +60,6 @@ struct FaultSelection {
       faults[index].addErrors(faults[index].services.distinct().flatMap { listed[$0] ?? [] })
       if faults[index].cause == nil { faults[index].remedy = hint(for: root) }
       faults[index].addWorkspace(of: report, status)
-      faults[index].addContinuation(from: line?.also ?? [])
       faults[index].mark(line?.places ?? [])
       faults[index].setCoincidencesAside()
       if let incident = assessment.incidents.first(where: { $0.root == root }),
@@ -231,6 +230,7 @@ struct FaultSelection {
     } else if errors.first.map(cause.isShown) != true {
       lines += logs.filter { group in group.severity >= .warning }.compactMap(\.quotable).prefix(1)
     }
+    if cause.confidence < .confirmed { lines += errors.first?.also ?? [] }
     lines = Array(lines.distinct().prefix(2))
     if let engine = Self.engineMessage(in: supporting), engine.line == nil || lines.isEmpty {
       lines = [engine] + lines.filter { line in line.text != engine.text }
@@ -279,7 +279,7 @@ struct FaultSelection {
     var fault = Fault(
       headline: status?.sentence ?? "\(incident.root) fails",
       services: [incident.root] + incident.affected)
-    fault.quotes = decisive[incident.root, default: []].prefix(1).map(Self.quote)
+    fault.quotes = quotes(of: Array(decisive[incident.root, default: []].prefix(1)))
     if let line = incident.outage?.line, line.service == incident.root || fault.quotes.isEmpty {
       fault.quote(line)
     }
@@ -294,13 +294,18 @@ struct FaultSelection {
     let lines = Array(report.decisive.prefix(3))
     let possible = assessment.causes.prefix(1).flatMap(\.supporting).compactMap { groups[$0] }
     var fault = Fault(headline: assessment.sentence, services: lines.map(\.service))
-    fault.quotes = lines.map(Self.quote)
+    fault.quotes = quotes(of: lines)
     fault.excerpts = FileExcerpt.of(nil, report.groups.filter { $0.severity == .error } + possible)
     return fault
   }
 
-  private static func quote(of line: DecisiveLine) -> Fault.Quote {
-    Fault.Quote(evidence: line.evidence, objects: line.objects)
+  /// The decisive lines, and the runner-up of the first, since no cause confirms it.
+  private func quotes(of lines: [DecisiveLine]) -> [Fault.Quote] {
+    lines.enumerated().flatMap { index, line in
+      ([line.evidence] + line.also.prefix(index == 0 ? 1 : 0)).map { evidence in
+        Fault.Quote(evidence: evidence, objects: line.objects)
+      }
+    }
   }
 }
 

@@ -15,14 +15,13 @@ struct OtherErrors {
 
   init(_ report: TriageReport, _ faults: [Fault]) { (self.report, self.faults) = (report, faults) }
 
-  /// Those that still occur and are no part of a shown one; the ranking's runner-up comes first.
+  /// Those that still occur and are no part of a shown one.
   var entries: [ErrorList.Entry] {
     let listed = Array(report.errors.entries.prefix(Self.maxCompared))
-    let runnersUp = (report.decisive.first?.also ?? []).prefix(1).compactMap(listed.group)
     let past = report.assessment.recovered.compactMap { incident in incident.outage?.line }
     var known = faults.flatMap(\.errors) + past.compactMap(listed.group)
     var chosen: [ErrorList.Entry] = []
-    for entry in runnersUp + listed.filter(stillOccurs) where chosen.count < Self.maxCount {
+    for entry in listed.filter(stillOccurs) where chosen.count < Self.maxCount {
       guard !known.contains(entry), !entry.isFragment else { continue }
       // A proxy and its server both log each failed request.
       let isRepeated = known.contains { other in
@@ -71,7 +70,7 @@ struct OtherErrors {
     let texts = notes + quotes.map(\.evidence.text) + quotes.compactMap(\.details)
     let words = ErrorWords(entry.error.text)
     let isQuoted = texts.contains { text in
-      text.hasSuffix(entry.error.text) || words.sharesReason(with: ErrorWords(text))
+      text.hasSuffix(entry.error.text) || words.contains(ErrorWords(text))
     }
     if isQuoted { return true }
     guard entry.responseStatus != nil else { return false }

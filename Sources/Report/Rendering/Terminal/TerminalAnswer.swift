@@ -108,13 +108,13 @@ struct TerminalAnswer {
     // So does an error of Docker, whose paths and names are in no log.
     let isOfCommand = fault.cause?.isComposeState == true && fault.cause?.service == nil
     let isShort = fault.cause?.confidence == .confirmed && !isOfCommand
-    for quote in fault.quotes {
+    for (index, quote) in fault.quotes.enumerated() {
       let frequency = quote.frequency.map { " (\($0))" } ?? ""
       page.location(
         (quote.isInHeadline ? "Logged at " : "") + quote.citation + frequency,
         link: links[quote.evidence.source])
       guard !quote.isInHeadline else { continue }
-      let width = (page.columns - 12) * (isShort || quote.details != nil ? 2 : 4)
+      let width = (page.columns - 12) * (isShort || quote.details != nil ? 2 : index == 0 ? 5 : 3)
       page.quote(quote.textBelowHeadline(width: width), around: quote.evidence.around)
     }
     for excerpt in fault.excerpts where !Self.isInDiff(excerpt, of: fault) {

@@ -36,13 +36,18 @@ package struct ErrorWords {
     words.count { word in word.count(where: \.isLetter) > 1 } >= Self.minWordsOfSentence
   }
 
+  /// Whether it has the whole of another message, which is long enough to mean something.
+  package func contains(_ other: ErrorWords) -> Bool {
+    other.isSentence && words.contains(other.words)
+  }
+
   /// Whether one message contains the other, or ends with a reason that the other one also gives.
   ///
   /// Lines that were logged at the same moments need a shorter ending.
   package func sharesReason(with other: ErrorWords, atSameMoments: Bool = false) -> Bool {
     guard !words.isEmpty, words != other.words else { return !words.isEmpty }
     let (shorter, longer) = words.count < other.words.count ? (self, other) : (other, self)
-    if shorter.isSentence, longer.words.contains(shorter.words) { return true }
+    if longer.contains(shorter) { return true }
     let length = atSameMoments ? Self.minWordsOfPhrase : Self.minWordsOfReason
     // Messages that also begin alike differ in a value, such as a host or a column.
     guard shorter.words.count >= length, words.first != other.words.first else { return false }

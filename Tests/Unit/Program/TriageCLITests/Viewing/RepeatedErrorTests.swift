@@ -40,9 +40,11 @@ struct RepeatedErrorTests {
     #expect(!report.contains("attempt 2"), "\(report)")
   }
 
-  @Test func theSameReasonAtAnotherTimeIsShown() throws {
-    let report = try report([(800, "ERROR the import failed: \(Self.reason)")])
-    #expect(report.contains("the import failed") && report.contains("cannot post"), "\(report)")
+  @Test func aTicketDoesNotFoldTheSameReasonOfAnotherTime() throws {
+    let earlier = "ERROR the import failed: \(Self.reason)"
+    let ticket = try report([(10, earlier)], option: "--format=markdown")
+    #expect(ticket.contains("the import failed"), "\(ticket)")
+    #expect(!ticket.contains("Other lines of the same error"), "\(ticket)")
   }
 
   @Test func aCommonEndingDoesNotMakeTwoErrorsOne() throws {
