@@ -105,13 +105,7 @@ extension Incident {
     let ofChange = change.map {
       Cause(ComposeState.changed.rawValue, $0.onset(of: sighting.service))
     }
-    // A stopped worker fails no request, and the engine soon forgets its events.
-    let isStop = sighting.kind == .down && sighting.line == nil
-    let ofStop =
-      isStop ? Cause("docker/service-stopped", "\(sighting.service) was not running") : nil
-    guard let known = sighting.fact.map({ Cause($0.id, $0.text) }) ?? ofChange ?? ofStop else {
-      return nil
-    }
+    guard let known = sighting.fact.map({ Cause($0.id, $0.text) }) ?? ofChange else { return nil }
     self.init(root: sighting.service, since: sighting.first, until: sighting.last)
     (kind, cause) = (sighting.kind, known)
     self.sighting = sighting
