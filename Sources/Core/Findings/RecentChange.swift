@@ -69,7 +69,7 @@ package struct RecentChange: Equatable, Sendable, Codable {
     return name + (number.map { ":\($0)" } ?? "")
   }
 
-  /// `nginx.conf:12, saved 8 s before the failure; worked until 14:02 UTC`.
+  /// `nginx.conf:12, saved 8 s before the failure; worked without it at 14:02 UTC`.
   package var sentence: String {
     let what = kind == .file ? "\(place), \(verb)" : "\(place) was \(verb)"
     guard let secondsBefore else {
@@ -80,10 +80,13 @@ package struct RecentChange: Equatable, Sendable, Codable {
       return "\(what) at \(clock(time)); \(result)"
     }
     let ofGit = lines.isEmpty ? "" : commit.map { "; commit \($0)" } ?? "; not committed"
+    // The service may have worked long after logtriage last looked at it.
+    let ofGoodState = workedUntil.map { seen in
+      isFormerInDoubt == true ? "" : "; worked without it at \(clock(seen))"
+    }
     let origin =
       isCleared == true
-      ? "; the failing requests have succeeded since that change"
-      : workedUntil.map { isFormerInDoubt == true ? "" : "; worked until \(clock($0))" } ?? ofGit
+      ? "; the failing requests have succeeded since that change" : ofGoodState ?? ofGit
     return "\(what) \(Self.duration(secondsBefore)) before the failure\(origin)"
   }
 

@@ -48,6 +48,11 @@ package struct Sighting: Equatable, Sendable, Codable {
     self.last = max(first, last)
   }
 
+  /// The id of the cause that the report gave; nil if it knew none.
+  package var causeID: String? {
+    (fact ?? loggedCause)?.id ?? (isChangeBlamed == true ? "compose/changed" : nil)
+  }
+
   /// Whether a line states the same error, whatever its numbers and its header.
   package func hasError(of other: Evidence?) -> Bool {
     guard let own = line?.text.filter(\.isLetter), let other = other?.text.filter(\.isLetter)

@@ -54,7 +54,7 @@ volumes:
         start(project)
         meant = edit(project, "compose.yaml", "002_cents", "003_currency")
         project.run("docker compose up -d")
-        project.run("$LT | grep 'worked until'", timeout=120)
+        project.run("$LT | grep 'worked without it'", timeout=120)
         said = project.run(APPLY)
         assert project.run("docker compose exec -T web cat /data/applied") == "cents\n", said
         assert (project.folder / "compose.yaml").read_text() == meant, said

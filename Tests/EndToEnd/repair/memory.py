@@ -48,7 +48,7 @@ class Stack(Project):
     def repair(self, edited: str, wanted: str) -> None:
         self.deploy(edited)
         report = self.run("$LT", status=1, timeout=120)
-        assert "compose/changed" in report and "worked until" in report, report
+        assert "compose/changed" in report and "worked without it" in report, report
         refusal = self.run("$LT fix --apply --yes --timeout 15", status=1)
         assert "--yes --revert" in refusal and self.settings.read_text() == edited, refusal
         said = self.run("$LT fix --apply --yes --revert --timeout 15")

@@ -29,7 +29,7 @@ def mounted_file_without_folder() -> None:
         (stack.folder / "nginx.conf").write_text(TYPO)
         stack.run(f"docker restart {stack.name}-web-1 && docker wait {stack.name}-web-1")
         report = stack.run(f"$LT {stack.name}", status=1)
-        expect(report, "typing error in nginx.conf:2", f"docker restart {stack.name}-web-1", without=("worked until",))
+        expect(report, "typing error in nginx.conf:2", f"docker restart {stack.name}-web-1", without=("worked without it",))
 
 
 def plain_containers() -> None:

@@ -8,12 +8,24 @@ struct KeptCauses {
   let findings: [Finding]
   let workspace: Workspace?
 
+  private static let stopCauses = ["docker/service-stopped", "docker/dependency-down"]
+  private static let maxRestartSeconds: Double = 5
+
   func keep(
     _ cause: FoundCause, headline: String, of incident: Incident, in sighting: inout Sighting
   ) {
     if cause.id == "docker/service-stopped", wasKilled(incident.root) {
       sighting.fact = Sighting.Fact(id: cause.id, text: "\(incident.root) was killed")
       sighting.first = min(sighting.first, incident.since ?? sighting.first)
+      return
+    }
+    // A deployment starts its service again at once, so a longer stop that hurts others is a fault.
+    if Self.stopCauses.contains(cause.id), !incident.affected.isEmpty,
+      incident.since.map(sighting.last.seconds(since:)) ?? .infinity > Self.maxRestartSeconds
+    {
+      let state =
+        findingIDs(of: incident.root).contains("container/paused") ? "paused" : "not running"
+      sighting.loggedCause = Sighting.Fact(id: cause.id, text: "\(incident.root) was \(state)")
       return
     }
     // The class of an error adds nothing to the log of the front, which has the error itself.
@@ -37,9 +49,13 @@ struct KeptCauses {
     }
   }
 
+  private func findingIDs(of service: String) -> Set<String> {
+    Set(findings.filter { finding in finding.service == service }.map(\.id))
+  }
+
   /// Whether SIGKILL ended a service without a request to stop, which a deployment would have sent.
   private func wasKilled(_ service: String) -> Bool {
-    let ids = Set(findings.filter { finding in finding.service == service }.map(\.id))
+    let ids = findingIDs(of: service)
     return ids.contains("container/killed-137-not-oom") && !ids.contains("container/stop-timeout")
   }
 

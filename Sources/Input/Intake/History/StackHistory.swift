@@ -67,6 +67,21 @@ package struct StackHistory: Sendable, Codable {
     }
   }
 
+  /// The times at which reports first found each cause in a service.
+  ///
+  /// A later look at the same cause may already see the failures of its repair.
+  package func diagnoses(of service: String) -> [Timestamp] {
+    let explained = sightings.filter { seen in seen.causeID != nil && seen.statedSize == nil }
+    let firstLooks = explained.filter { seen in
+      seen.service == service
+        && !explained.contains { earlier in
+          earlier.causeID == seen.causeID && earlier.first < seen.first
+            && seen.first.seconds(since: earlier.last) <= Sighting.tolerance
+        }
+    }
+    return firstLooks.map(\.first)
+  }
+
   package mutating func dropImplausible() {
     logs = logs.suffix(Self.maxCount).filter(\.isPlausible)
     sightings = sightings.suffix(Self.maxCount).filter(\.isPlausible)

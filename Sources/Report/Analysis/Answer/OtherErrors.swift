@@ -40,7 +40,9 @@ struct OtherErrors {
       return !endedWithIncident(entry)
         && (!entry.isWarning || entry.extent.count >= Self.minWarnings)
     }
-    guard !entry.isWarning else { return false }
+    guard !entry.isWarning, entry.status == .current || !isOfPastIncident(entry) else {
+      return false
+    }
     let shown = faults[0].errors.first
     if let shown, entry.id != nil, entry.service == shown.service {
       return entry.extent.last.record > shown.extent.first.record
@@ -52,6 +54,15 @@ struct OtherErrors {
       let last = entry.extent.last.time
     else { return false }
     return entry.id != nil && entry.extent.count > 1 && last > start
+  }
+
+  /// Whether it came last in an incident that is over, or in a log that is gone.
+  private func isOfPastIncident(_ entry: ErrorList.Entry) -> Bool {
+    guard let time = entry.extent.last.time else { return false }
+    return entry.bursts.isEmpty && !entry.remembered.isEmpty
+      || report.assessment.recovered.contains { incident in
+        incident.outage?.overlaps(time, time, within: 1) == true
+      }
   }
 
   /// Whether it has not come since the last incident ended, or came last in an interruption.

@@ -8,9 +8,14 @@ import ReportModel
 /// Finds the repair, change or restart with which an incident ended.
 struct IncidentEndings {
   let evidence: StackEvidence
+  /// When each incident began.
+  let onsets: [Timestamp]
 
   /// The seconds that may lie between a start and the last failure.
   private static let startSeconds: Double = 60
+
+  /// Failures that begin sooner after an incident may be those of its repair.
+  private static let minPause: Double = 5
 
   /// One sentence; nil if nothing is known to have happened at its end.
   func ending(of incident: Incident, _ activity: ActivityTable) -> String? {
@@ -87,23 +92,36 @@ struct IncidentEndings {
     // What came well after the last failure has not ended it.
     let isLate =
       time.seconds(since: last) > Sighting.tolerance && incident.outage?.countsRequests == true
-    return !isLate && distance <= Self.startSeconds && distance <= time.seconds(since: first)
+    // After a pause, a deployment belongs to the failures that begin with it.
+    let isOfNext = onsets.contains { onset in
+      onset.seconds(since: last) > Self.minPause
+        && onset.seconds(since: time) < time.seconds(since: last)
+    }
+    return !isLate && !isOfNext && distance <= Self.startSeconds
+      && distance <= time.seconds(since: first)
   }
 
   private func start(ending incident: Incident, _ activity: ActivityTable) -> String? {
     let containers = evidence.engine.inspections.values.filter { $0.service == incident.root }
-    func latest(_ times: [Timestamp]) -> String? {
-      times.filter { time in isAtEnd(time, of: incident) }.max().map { time in
-        clock(time, in: incident)
-      }
+    func timeAtEnd(_ times: [Timestamp]) -> String? {
+      let own = times.filter { time in isAtEnd(time, of: incident) }.sorted()
+      // What followed the first start after the last failure found nothing left to end.
+      let next = own.first { time in time.seconds(since: incident.until ?? time) > -Self.minPause }
+      return (next ?? own.last).map { time in clock(time, in: incident) }
     }
     let name = incident.replica ?? incident.root
-    let creations = containers.map(\.created) + earlierContainers(of: incident.root).map(\.created)
-    if let time = latest(creations.compactMap(\.self)) {
+    // Only the events know of a container that was replaced before anybody looked at it.
+    let unseen = evidence.engine.events.values.filter { event in
+      event.service == incident.root && event.action == "create"
+    }
+    let creations =
+      containers.map(\.created) + earlierContainers(of: incident.root).map(\.created)
+      + unseen.map(\.time)
+    if let time = timeAtEnd(creations.compactMap(\.self)) {
       return "\(name) was recreated at \(time)"
     }
     let logged = activity.rows.first { row in row.service == incident.root }?.starts ?? []
-    let time = latest(starts(of: incident.root)) ?? latest(logged)
+    let time = timeAtEnd(starts(of: incident.root)) ?? timeAtEnd(logged)
     return time.map { time in "\(name) started again at \(time)" }
   }
 

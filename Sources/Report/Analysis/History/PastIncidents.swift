@@ -5,6 +5,7 @@ import Findings
 import Health
 import Intake
 import ReportModel
+import StackModel
 
 /// Adds to the past incidents of a finished report what was seen during each, and what ended it.
 ///
@@ -18,7 +19,10 @@ struct PastIncidents {
     var past = report.assessment.recovered.map(withKeptCrash)
     let others = report.assessment.interruptions + report.assessment.incidents
     for sighting in stack.evidence.history.sightings {
-      if let index = Self.index(of: sighting, in: past) {
+      let index = index(of: sighting, in: past)
+      if let index, let next = Incident(nextFault: sighting, in: past[index]) {
+        if !past.contains(where: next.isSeenAgain) { past.append(next) }
+      } else if let index {
         past[index].take(sighting)
       } else if let incident = Incident(onlyShownBy: sighting),
         isOver(incident, in: report.assessment), !(past + others).contains(where: incident.isPart)
@@ -34,7 +38,8 @@ struct PastIncidents {
     if let since = stack.evidence.selection?.since, !stack.deleted.containers.isEmpty {
       past.removeAll { incident in incident.until ?? since < since }
     }
-    let endings = IncidentEndings(evidence: stack.evidence)
+    let onsets = (past + report.assessment.incidents).compactMap(\.since)
+    let endings = IncidentEndings(evidence: stack.evidence, onsets: onsets)
     for index in past.indices {
       // A cause in a server may have been repaired in the client that showed it.
       var ofClient = past[index]
@@ -60,12 +65,12 @@ struct PastIncidents {
     guard let status = crash?.exitCode, status != 0 else { return incident }
     var result = incident
     result.cause = Incident.Cause(
-      "container/crashes", "\(incident.root) crashed with exit status \(status)")
+      Incident.crashID, "\(incident.root) crashed with exit status \(status)")
     return result
   }
 
   /// The incident in whose period something was seen; of several, the one with its error.
-  private static func index(of sighting: Sighting, in incidents: [Incident]) -> Int? {
+  private func index(of sighting: Sighting, in incidents: [Incident]) -> Int? {
     // The period that an earlier release stated may span several faults, unlike its line.
     let time = sighting.statedSize == nil ? sighting.last : sighting.line?.time ?? sighting.last
     let during = incidents.indices.filter { index in incidents[index].overlaps(time, time) }
@@ -81,7 +86,10 @@ struct PastIncidents {
     let same = during.filter { index in
       guard let outage = incidents[index].outage else { return false }
       let isUnexplained = ![.ended, .logged, .failedRequests].contains(incidents[index].basis)
-      return outage.front == sighting.front || isReading && isUnexplained
+      // A report may have found the cause before enough requests had failed for a period.
+      let isBehindFront =
+        sighting.causeID != nil && stack.model.reach(of: outage.front).contains(sighting.service)
+      return outage.front == sighting.front || (isReading || isBehindFront) && isUnexplained
         || outage.isNotFound && sighting.change != nil
     }
     return same.count == 1 ? same.first : nil
@@ -104,6 +112,8 @@ struct PastIncidents {
 }
 
 extension Incident {
+  fileprivate static let crashID = "container/crashes"
+
   /// A fault that left nothing in the logs, such as a frozen process or a split cluster.
   fileprivate init?(onlyShownBy sighting: Sighting) {
     let change = sighting.isChangeBlamed == true ? sighting.change : nil
@@ -119,6 +129,23 @@ extension Incident {
     (kind, cause) = (sighting.kind, known)
     self.sighting = sighting
     isPeriodExact = false
+  }
+
+  /// A fault that began after the last look at another, in a period that the logs do not divide.
+  fileprivate init?(nextFault seen: Sighting, in period: Incident) {
+    guard let earlier = period.sighting, let known = earlier.causeID,
+      let cause = seen.fact ?? seen.loggedCause, cause.id != known, seen.statedSize == nil,
+      !seen.hasError(of: period.line), let onset = seen.change?.time ?? seen.line?.time,
+      onset > earlier.last, onset.seconds(since: period.since ?? onset) > Sighting.tolerance
+    else { return nil }
+    self.init(root: cause.service ?? seen.service, since: onset, until: seen.last)
+    (kind, self.cause) = (seen.kind, Cause(cause.id, cause.text))
+    sighting = seen
+    isPeriodExact = false
+  }
+
+  fileprivate func isSeenAgain(in other: Incident) -> Bool {
+    other.root == root && other.cause.id == cause.id && other.overlaps(since, until)
   }
 
   fileprivate var line: Evidence? { outage?.line?.evidence ?? sighting?.line }
@@ -153,6 +180,8 @@ extension Incident {
     // Once its container is gone, the line is cited in the kept log and not in the present one.
     if isSameError, let source = outage?.line?.evidence.source { known.line?.source = source }
     known.place = known.place ?? seen.place
+    known.loggedCause = known.loggedCause ?? seen.loggedCause
+    known.last = max(known.last, seen.last)
     // No incident begins before its cause.
     if known.change == nil, let change = seen.change,
       delay(after: change) >= -HealthPolicy.sameEvent
@@ -184,7 +213,8 @@ extension Incident {
       let isOfClient = outage?.countsRequests == false && !cause.isTitle && seen.service != root
       // The repair may have removed what showed the server, or its setting, behind a client's error.
       let isOfServer = seen.loggedCause.map { $0.service ?? root != root && $0.isSpecific } ?? false
-      return (isGuessed || isOfClient || isOfServer) && sighting?.fact == nil
+      let isBareCrash = cause.id == Self.crashID && seen.service == root && seen.line != nil
+      return (isGuessed || isOfClient || isOfServer || isBareCrash) && sighting?.fact == nil
         ? seen.loggedCause : nil
     }
     // An edit that the first look did not find came after the onset.

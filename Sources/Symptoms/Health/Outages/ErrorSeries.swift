@@ -36,6 +36,17 @@ struct ErrorSeries {
   }
 }
 
+extension ServiceTimeline {
+  /// Whether its log begins or resumes only at the end of some failures.
+  func lacksLog(of failures: Burst) -> Bool {
+    // A followed pipe also has the lines of the containers before the present one.
+    guard let start = activity.log(of: name)?.first ?? log.start, let last = failures.last.time
+    else { return false }
+    let lost = activity.lostPeriods?.last { lost in lost.contains(failures.first.time ?? last) }
+    return (lost?.upperBound ?? start).seconds(since: last) > -OutagePolicy.lag
+  }
+}
+
 extension Activity {
   /// Whether the lines that would have continued a burst are lost.
   func isLost(after burst: Burst) -> Bool {

@@ -38,6 +38,18 @@ extension [FailedWork] {
   var span: Burst? { Burst(spanning: map(\.failures)) }
   var routes: Set<String> { Set(map(\.route)) }
 
+  /// Cuts work that is in the order of time between all earlier failures and the next one.
+  func split(where isCut: (_ earlier: Occurrence, _ later: Occurrence) -> Bool) -> [[FailedWork]] {
+    var parts: [[FailedWork]] = []
+    var end: Occurrence?
+    for share in self {
+      if end.map({ earlier in isCut(earlier, share.failures.first) }) ?? true { parts.append([]) }
+      parts[parts.count - 1].append(share)
+      if share.failures.last.record > end?.record ?? 0 { end = share.failures.last }
+    }
+    return parts
+  }
+
   /// One list for each route, the largest first.
   var byRoute: [[FailedWork]] {
     let lists = Dictionary(grouping: self, by: \.route).sorted { left, right in left.key < right.key

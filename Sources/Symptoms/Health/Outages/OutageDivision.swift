@@ -21,7 +21,7 @@ struct OutageDivision {
   func outages(isDeployment: (Outage, _ among: [Outage]) -> Bool) -> [Outage] {
     let candidates = briefGatewayErrors
     let trial = outages(apartFrom: candidates)
-    guard trial.count > 1 else { return [whole] }
+    guard trial.count > 1 else { return candidates.isEmpty ? trial : outages(apartFrom: []) }
     let confirmed = zip(candidates, trial).filter { _, outage in isDeployment(outage, trial) }
     return confirmed.count == candidates.count ? trial : outages(apartFrom: confirmed.map(\.0))
   }
@@ -78,7 +78,7 @@ struct OutageDivision {
     let rest = work.filter { share in
       !deployments.contains { deployment in Self.isCaused(share, by: deployment) }
     }
-    let stretches = SuccessiveFaults(rest, between: deployments, services).faults
+    let stretches = SuccessiveFaults(rest, of: activity, between: deployments, services).faults
     var faults: [Outage] = []
     for (index, stretch) in stretches.enumerated() {
       let laterRoutes = Array(stretches[(index + 1)...].joined()).routes
@@ -96,7 +96,9 @@ struct OutageDivision {
     let open = faults.indices.filter { index in faults[index].status == .ongoing }
     for index in open where open.count > 1 { faults[index].isConcurrent = true }
     let all = deployments.map(failures(of:)).map(outage(of:)) + faults
-    return all.count > 1 ? all : [whole]
+    // What is left beside stray failures is a fault with a period of its own.
+    return all.count > 1 || all.count == 1 && deployments.isEmpty && stretches.count > 1
+      ? all : [whole]
   }
 
   /// A route that fails again in a later fault leaves its state to that one.

@@ -2,10 +2,13 @@ import Findings
 
 /// What the ends and starts of runs say about an outage.
 extension OutageOnset {
-  /// Whether something started at its end, and nothing crashed or failed by itself.
+  /// Whether something started at its end, nothing failed by itself, and no report found a cause.
   var isDeployment: Bool {
     let hasStart = !outage.restarted.isEmpty || isRefusedByReplacedServer
-    return hasStart && !hasOwnError && !ended.contains(where: hasCrashed)
+    let wasDiagnosed = services.flatMap(\.diagnoses).contains { time in
+      outage.overlaps(time, nil, within: 0)
+    }
+    return hasStart && !wasDiagnosed && !hasOwnError && !ended.contains(where: hasCrashed)
   }
 
   /// Whether it is a deployment or a first start, and took no longer than those do.
@@ -54,15 +57,38 @@ extension OutageOnset {
     lines.contains { line in
       let length = line.symptom.last.seconds(since: line.symptom.first) ?? 0
       let isAboutClients = line.isAside || line.blamesClient && length <= HealthPolicy.sameEvent
-      return !line.passesOn && !isAboutClients && mayCause(line.name)
+      return !isWaitForStart(line) && !isAboutClients && mayCause(line.name)
         && (!outage.restarted.contains(line.name) || length > HealthPolicy.sameEvent)
     }
   }
 
+  /// A client's own start does not explain why a stack that has worked lacks a server.
+  private func isWaitForStart(_ line: Line) -> Bool {
+    guard line.passesOn else { return false }
+    guard !line.service.isProxy, followsSuccess else { return true }
+    let needed = line.service.dependencies.union(line.symptom.peers)
+    return (outage.restarted + unlogged).contains { name in
+      name != line.name && (needed.isEmpty || needed.contains(name))
+    }
+  }
+
   private func hasCrashed(_ service: ServiceTimeline) -> Bool {
-    let ends = (service.container?.pastCrashes ?? []).map(\.end)
-    let crashed = ends.contains { end in outage.overlaps(end, nil, within: OutagePolicy.lead) }
+    let ends = (service.container?.pastCrashes ?? []).compactMap(\.end)
+    let crashed = ends.contains { end in
+      outage.overlaps(end, nil, within: OutagePolicy.lead) && !isOfOtherOutage(end)
+    }
     return mayCause(service.name) && (crashed || isLooping(service))
+  }
+
+  /// Whether a start or an end lies beyond the middle of a pause between this outage and another.
+  private func isOfOtherOutage(_ time: Timestamp) -> Bool {
+    guard let first = outage.first, let last = outage.last else { return false }
+    return neighbors.contains { other in
+      let pause = -other.sharedSeconds(with: outage.failures)
+      let isEarlier = other.begins(before: outage.failures)
+      let distance = isEarlier ? first.seconds(since: time) : time.seconds(since: last)
+      return pause > OutagePolicy.lag && distance > pause / 2
+    }
   }
 
   /// Whether a server did not listen whose start at that time would be lost with its log.
@@ -71,7 +97,12 @@ extension OutageOnset {
   }
 
   func isLooping(_ service: ServiceTimeline) -> Bool {
-    service.starts.contains { start in start.count >= HealthPolicy.minLoopStarts && isDuring(start)
+    let starts = service.starts
+    // Each worker of a server may log that it is ready, so the rarest such line counts the starts.
+    let few = starts.filter { start in start.count < HealthPolicy.minLoopStarts }
+    return starts.contains { start in
+      start.count >= HealthPolicy.minLoopStarts && isDuring(start) && !belongsToNeighbor(start)
+        && !few.contains { other in other.distance(to: start) <= HealthPolicy.sameEvent }
     }
   }
 
@@ -83,7 +114,9 @@ extension OutageOnset {
         && other.seconds ?? 0 <= OutagePolicy.maxDeployment
     }
     let reach = OutagePolicy.lead + (deployment?.seconds ?? 0)
+    let nearest = max(first, start.first.time ?? time)
     return time > first && outage.overlaps(start.first.time, time, within: reach)
+      && (deployment != nil || !isOfOtherOutage(nearest))
   }
 
   func endedAtOnset(_ service: ServiceTimeline, isRestarted: Bool) -> Bool {
@@ -97,12 +130,13 @@ extension OutageOnset {
     let pauses = neighbors.compactMap { other in outage.failures.first.seconds(since: other.last) }
     let lead = pauses.filter { pause in pause >= 0 }.reduce(OutagePolicy.lead, min)
     let onset = -lead...OutagePolicy.lag
-    if service.ends.contains(where: { end in onset.contains(end.seconds(since: first)) }) {
-      return true
-    }
+    let ends = service.ends.filter { end in onset.contains(end.seconds(since: first)) }
+    if !ends.allSatisfy(isOfOtherOutage) { return true }
     // A reload or a single worker logs such a line too, but then the log simply goes on.
     let isSilent = service.log.end.time?.seconds(since: first) ?? 0 <= OutagePolicy.lag
-    guard let stop = service.stopLine(onset, from: outage.failures.first) else { return false }
+    guard let stop = service.stopLine(onset, from: outage.failures.first),
+      stop.evidence.time.map(isOfOtherOutage) != true
+    else { return false }
     // An idle server is silent too, but it got ready after its last stop.
     let isBack = stop.evidence.time.flatMap { service.log.ready?.time?.seconds(since: $0) } ?? 0 > 0
     return isRestarted || (isSilent && service.isLogOnly && service.log.ready != nil && !isBack)

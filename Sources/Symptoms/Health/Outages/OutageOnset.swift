@@ -172,7 +172,7 @@ struct OutageOnset {
   }
 
   /// Whether a burst lies more in another outage than in this one, or as much in a shorter one.
-  private func belongsToNeighbor(_ burst: Burst) -> Bool {
+  func belongsToNeighbor(_ burst: Burst) -> Bool {
     let own = burst.sharedSeconds(with: outage.failures)
     return neighbors.contains { other in
       let shared = burst.sharedSeconds(with: other)

@@ -2,22 +2,31 @@ import Findings
 
 /// Divides failed work in which one fault follows another.
 ///
-/// A fault may end at a deployment, or where one error gives way to another. It goes on wherever one
-/// of its errors does.
+/// A fault may end at a deployment, at a pause, or where one error gives way to another. It goes on
+/// wherever one of its errors does.
 struct SuccessiveFaults {
   /// In the order of time, without the failures of the deployments.
   private let work: [FailedWork]
   private let deployments: [Burst]
+  /// The runs of failures of each route, which its next success ends.
+  private let runs: [Burst]
+  private let services: [ServiceTimeline]
   private let errors: [ErrorSeries]
 
-  init(_ work: [FailedWork], between deployments: [Burst], _ services: [ServiceTimeline]) {
-    self.work = work
-    self.deployments = deployments
-    guard let period = work.span else {
-      errors = []
-      return
-    }
-    errors = ErrorSeries.all(during: period, in: services).filter { error in
+  init(
+    _ work: [FailedWork], of front: Activity, between deployments: [Burst],
+    _ services: [ServiceTimeline]
+  ) {
+    (self.work, self.deployments, self.services) = (work, deployments, services)
+    runs = front.routes.flatMap(\.failures.kept)
+    errors = Self.newErrors(with: work, in: services)
+  }
+
+  private static func newErrors(with work: [FailedWork], in services: [ServiceTimeline])
+    -> [ErrorSeries]
+  {
+    guard let period = work.span else { return [] }
+    return ErrorSeries.all(during: period, in: services).filter { error in
       let isBackground = period.first.seconds(since: error.span.first) ?? 0 > OutagePolicy.lead
       return !error.isFromProxy && !isBackground
     }
@@ -33,7 +42,42 @@ struct SuccessiveFaults {
     for middle in middles where !isAmidError(middle) {
       stretches += Self.halves(of: stretches.removeLast(), at: middle)
     }
-    return stretches.filter { stretch in !stretch.isEmpty }.flatMap(dividedByError)
+    return stretches.flatMap(dividedByPause).flatMap(dividedByError)
+  }
+
+  /// Episodes are different faults if one has an error that the other is known to lack.
+  private func dividedByPause(_ stretch: [FailedWork]) -> [[FailedWork]] {
+    stretch.split(where: isPause).reduce(into: []) { faults, episode in
+      guard let earlier = faults.last else { return faults.append(episode) }
+      if hasError(episode, lackedBy: earlier) || hasError(earlier, lackedBy: episode) {
+        faults.append(episode)
+      } else {
+        faults[faults.count - 1] += episode
+      }
+    }
+  }
+
+  /// Whether work succeeded between two failures, and neither a route's failures nor an error went on.
+  private func isPause(after earlier: Occurrence, before later: Occurrence) -> Bool {
+    guard let seconds = later.seconds(since: earlier), seconds > OutagePolicy.lag,
+      later.successes - earlier.successes >= HealthPolicy.minRepeats,
+      let middle = earlier.time?.adding(seconds: Int64(seconds / 2))
+    else { return false }
+    return !isAmidError(middle)
+      && !runs.contains { run in
+        run.first.record <= earlier.record && later.record <= run.last.record
+      }
+  }
+
+  private func hasError(_ episode: [FailedWork], lackedBy other: [FailedWork]) -> Bool {
+    guard episode.total >= OutagePolicy.minFailures, let period = other.span else { return false }
+    // A few stray failures do not prolong a fault, whatever a lost log said of them.
+    let witnesses = services.filter { service in
+      period.count < OutagePolicy.minFailures || !service.lacksLog(of: period)
+    }
+    return Self.newErrors(with: episode, in: witnesses).contains { error in
+      error.distance(to: episode) != nil
+    }
   }
 
   private func dividedByError(_ stretch: [FailedWork]) -> [[FailedWork]] {
@@ -44,11 +88,9 @@ struct SuccessiveFaults {
         continue
       }
       let halves = Self.halves(of: rest, at: start)
-      // An error whose log was deleted may have gone on, unless the failures paused.
-      let pause = halves[0].span.flatMap { span in error.span.first.seconds(since: span.last) } ?? 0
+      // An error whose log was deleted may have gone on.
       let replacesError = errors.contains { earlier in
-        earlier.service == error.service && earlier.words != error.words
-          && (!earlier.isCutOff || pause > OutagePolicy.lead)
+        earlier.service == error.service && earlier.words != error.words && !earlier.isCutOff
           && earlier.distance(to: halves[0]) != nil
       }
       if replacesError, halves.allSatisfy({ half in half.span?.canStandAlone == true }) {

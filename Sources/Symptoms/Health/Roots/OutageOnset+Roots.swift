@@ -240,8 +240,8 @@ extension OutageOnset {
       lines.filter { $0.name == root && !$0.passesOn }
       + lines.filter { $0.symptom.peers.contains(root) && !$0.service.isProxy }
       + lines.filter(\.blamesClient)
-      + lines.filter { line in line.name == root || line.name == outage.front && !isAccessLine(line)
-      }
+      + lines.filter { line in line.name == root }
+      + lines.filter { line in line.name == outage.front && !isAccessLine(line) }
     return candidates.first?.decisive
   }
 
@@ -255,16 +255,9 @@ extension OutageOnset {
   }
 
   var unlogged: [String] {
-    guard let last = outage.last else { return [] }
-    return services.filter { service in
-      // A followed pipe also has the lines of the containers before the present one.
-      let first = service.activity.log(of: service.name)?.first
-      guard let start = first ?? service.log.start, mayCause(service.name) else { return false }
-      let isLost = (service.activity.lostPeriods ?? []).contains { lost in
-        lost.contains(outage.first ?? last)
-      }
-      return service.name != outage.front && service.log.ready != nil
-        && (isLost || start.seconds(since: last) > -OutagePolicy.lag)
+    services.filter { service in
+      service.name != outage.front && service.log.ready != nil
+        && service.lacksLog(of: outage.failures) && mayCause(service.name)
     }.map(\.name)
   }
 }

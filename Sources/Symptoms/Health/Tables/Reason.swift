@@ -81,7 +81,8 @@ struct Reason {
       case .removed: "was removed"
       default: facts.container?.wasStopped != false ? "was stopped" : "has exited with status 0"
       }
-    return Reason(text, since: facts.container?.finished)
+    // A paused container has only the end of an earlier run.
+    return Reason(text, since: facts.container?.phase == .paused ? nil : facts.container?.finished)
   }
 
   static func exitedAlone(_ facts: ServiceFacts) -> Reason {

@@ -71,6 +71,8 @@ package struct ServiceTimeline: Equatable, Sendable {
   package var replicas: [String: Activity] = [:]
   /// Its ready lines over the whole log.
   package var readyLines: [Burst] = []
+  /// The times of the failures at which earlier reports first found a cause in it.
+  package var diagnoses: [Timestamp] = []
   /// The periods in which a route that it had served got only 404.
   package var lostRoutes: [Outage] = []
   /// The routes of health checks and scrapes.

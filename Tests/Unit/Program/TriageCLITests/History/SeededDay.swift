@@ -67,6 +67,16 @@ struct SeededDay {
     for second in 0..<end { request(at: second) }
   }
 
+  /// A bad deployment and its rollback, each of which interrupts the service for two seconds.
+  init(rolledBack error: String, after seconds: Int) {
+    let bad = 62..<62 + seconds
+    faults = [Fault(route: Self.routes[0], error: error, status: 500, period: bad)]
+    let periods = [0..<60, bad, bad.upperBound + 2..<bad.upperBound + 90]
+    containers = periods.enumerated().map(Container.init)
+    failures = [0]
+    for second in 0..<end { request(at: second) }
+  }
+
   private mutating func request(at second: Int) {
     let route = Self.routes[second % Self.routes.count]
     func access(_ status: Int) -> String { #"10.0.0.1 - - "GET \#(route) HTTP/1.1" \#(status) 15"# }

@@ -55,6 +55,23 @@ struct SeededDayTests {
     #expect(rows.reversed().map(\.outage?.failedRequests) == day.failures)
   }
 
+  @Test(
+    arguments: [
+      "the stock table is not loaded",
+      "Error -2 connecting to cache:6379. Name or service not known.",
+      "cannot connect to 10.2.0.9:5432: Connection refused",
+    ], [9, 13, 18, 27, 40])
+  func aFaultThatAReportSawKeepsItsRowHoweverSoonItIsRolledBack(error: String, seconds: Int) throws
+  {
+    let day = SeededDay(rolledBack: error, after: seconds)
+    let (bad, last) = (day.containers[1], day.containers[2])
+    try #require(try look(at: day, bad, logged: bad.period).verdict == .faulty)
+    let later = try look(at: day, last, logged: last.period)
+    #expect(
+      later.recovered.map(\.root) == ["api"], "\(rows(later.recovered + later.interruptions))")
+    #expect(later.recovered.first?.outage?.line?.evidence.text.contains(error) == true)
+  }
+
   /// With an odd seed, each log goes on unseen for some seconds after its last look.
   @Test(arguments: 0..<4) func deletedLogsChangeNoIncidentAndNoCount(seed: Int) throws {
     let day = SeededDay(seed: seed)

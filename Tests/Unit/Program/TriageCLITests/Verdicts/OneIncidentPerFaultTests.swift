@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// Faults that overlap, come and go, or leave no error.
@@ -71,6 +72,43 @@ struct OneIncidentPerFaultTests {
     let periods = (0..<3).map { episode in (100 + episode * distance)..<(120 + episode * distance) }
     add("/cart", to: &log, failing: periods, Self.noStock, until: 1100)
     #expect(try sizes(log) == expected)
+  }
+
+  @Test(arguments: 0..<6) func briefFaultsBetweenShortPausesKeepTheirCounts(seed: Int) throws {
+    var dice = SeededGenerator(seed: seed)
+    var (log, start) = (TimedStackLog(), 60)
+    var faults: [(route: String, period: Range<Int>)] = []
+    for subject in ["stock", "rates", "voucher", "basket", "address", "invoice"] {
+      let period = start..<start + 6 + dice.below(20)
+      faults.append((dice.below(2) == 0 ? "/cart" : "/price", period))
+      for second in period { log.add("api-1", at: second, "ERROR the \(subject) is not loaded") }
+      start = period.upperBound + 7 + dice.below(20)
+    }
+    for second in 0..<start + 60 {
+      let failing = faults.first { fault in fault.period.contains(second) }?.route
+      for route in ["/cart", "/price"] {
+        log.request(route, at: second, status: route == failing ? 500 : 200)
+      }
+    }
+    #expect(try sizes(log).reversed() == faults.map { fault in "api \(fault.period.count)" })
+  }
+
+  @Test func aPauseWithoutASuccessOfTheFailingRouteDividesNothing() throws {
+    var log = TimedStackLog()
+    for second in 0..<200 {
+      log.request("/price", at: second)
+      guard !(110..<125).contains(second) else { continue }
+      let fails = (100..<135).contains(second)
+      if fails { log.add("api-1", at: second, second < 110 ? Self.noStock : Self.noRates) }
+      log.request("/cart", at: second, status: fails ? 500 : 200)
+    }
+    #expect(try sizes(log) == ["api 20"])
+  }
+
+  @Test func aShortPauseInOneErrorDividesNothing() throws {
+    var log = TimedStackLog()
+    add("/cart", to: &log, failing: [100..<110, 122..<132], Self.noStock)
+    #expect(try sizes(log) == ["api 20"])
   }
 
   @Test func anotherErrorSoonAfterIsAnotherIncident() throws {

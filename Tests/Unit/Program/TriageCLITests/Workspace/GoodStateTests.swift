@@ -74,7 +74,7 @@ struct GoodStateTests {
     let report = project.report()
     #expect(report.contains("1 - workers = 2\n  1 + workers = 0\n"), "\(report)")
     #expect(
-      report.contains("worked until") && report.contains("Revert the change of shop.conf:1"))
+      report.contains("worked without it") && report.contains("Revert the change of shop.conf:1"))
   }
 
   @Test(arguments: [("= 2", false), ("= 1", true)])
@@ -84,7 +84,7 @@ struct GoodStateTests {
     try deploy("= 2", "= 0")
     let report = project.report()
     #expect(report.contains("Revert") == isBlamed, "\(report)")
-    #expect(report.contains("worked until") == isBlamed, "\(report)")
+    #expect(report.contains("worked without it") == isBlamed, "\(report)")
   }
 
   /// The effect of the first remedy, if `fix --apply` would carry it out.

@@ -1,0 +1,70 @@
+import Findings
+import Intake
+import TestSupport
+import Testing
+
+@testable import TriageCLI
+
+/// A fault for which a report has found a cause keeps a row, whatever the logs make of its period.
+struct SeenFaultTests {
+  private static func time(_ second: Int64) -> Timestamp {
+    Timestamp(nanoseconds: (1_773_014_400 + second) * 1_000_000_000)
+  }
+
+  /// A look at a failure of `api` whose error began at `onset`.
+  private func look(at second: Int64, cause id: String?, error: String = "", onset: Int64 = 100)
+    -> Sighting
+  {
+    var sighting = Sighting(of: "api", first: Self.time(second), last: Self.time(second))
+    sighting.front = "api"
+    sighting.fact = id.map { id in Sighting.Fact(id: id, text: "the report said \(id)") }
+    if !error.isEmpty {
+      sighting.line = Evidence(source: "day.log", time: Self.time(onset), text: error)
+    }
+    return sighting
+  }
+
+  /// The causes of the rows for a period of gateway errors that ends with a start.
+  private func rows(failing period: Range<Int>, _ sightings: [Sighting]) throws -> [String] {
+    var log = TimedStackLog()
+    log.add("api-1", at: period.upperBound, "Server listening on port 8000")
+    for second in 0..<300 { log.request(at: second, status: period.contains(second) ? 502 : 200) }
+    var history = StackHistory()
+    history.sightings = sightings
+    let folder = try TemporaryFolder()
+    try folder.write("day.log", log.text)
+    try folder.write(StackHistory.name, String(decoding: history.json, as: UTF8.self))
+    let report = withExtendedLifetime(folder) {
+      AnalyzeCommand.run(arguments: [folder.path, "--width", "200"]).output
+    }
+    return report.matches(of: /the report said (\S+)/).map { match in String(match.1) }
+  }
+
+  @Test func aBriefFaultWithACauseIsNoInterruption() throws {
+    #expect(try rows(failing: 100..<110, [look(at: 106, cause: "app/port")]) == ["app/port"])
+  }
+
+  @Test func aLookWithoutACauseIsNoDiagnosis() {
+    var history = StackHistory()
+    history.sightings = [look(at: 106, cause: nil)]
+    #expect(history.diagnoses(of: "api").isEmpty)
+  }
+
+  @Test(arguments: [(Int64(110), 1), (Int64(200), 2)])
+  func aCauseThatIsSeenAgainSoonIsOneDiagnosis(second: Int64, count: Int) {
+    var history = StackHistory()
+    history.sightings = [look(at: 100, cause: "app/port"), look(at: second, cause: "app/port")]
+    #expect(history.diagnoses(of: "api").count == count)
+  }
+
+  @Test(arguments: [(Int64(150), ["app/port", "app/login"]), (Int64(101), ["app/login"])])
+  func aLaterCauseGetsARowOnlyIfItsErrorBeganAfterTheLookBefore(onset: Int64, expected: [String])
+    throws
+  {
+    let looks = [
+      look(at: 120, cause: "app/port", error: "wrong port"),
+      look(at: 170, cause: "app/login", error: "wrong login", onset: onset),
+    ]
+    #expect(try rows(failing: 100..<190, looks) == expected)
+  }
+}

@@ -1,0 +1,69 @@
+import Testing
+
+/// Outages that follow each other closely do not share their starts, errors and failures.
+struct NeighboringOutageTests {
+  private static let noStock = "ERROR the stock table is not loaded"
+
+  /// Two routes get a request each second; `status` gives the answer to each.
+  private func traffic(until end: Int = 300, _ status: (_ route: String, _ second: Int) -> Int)
+    -> TimedStackLog
+  {
+    var log = TimedStackLog()
+    for second in 0..<end {
+      for route in ["/cart", "/price"] {
+        log.request(route, at: second, status: status(route, second))
+      }
+    }
+    return log
+  }
+
+  @Test(arguments: [(true, 20), (false, 22)])
+  func strayFailuresAfterAPauseProlongNoFaultWhoseErrorTheyLack(hasEnded: Bool, count: Int) throws {
+    let (fault, stray) = (100..<120, 134..<136)
+    var log = traffic { route, second in
+      route == "/cart" && (fault.contains(second) || stray.contains(second)) ? 500 : 200
+    }
+    for second in Array(fault) + (hasEnded ? [] : Array(stray)) {
+      log.add("api-1", at: second, Self.noStock)
+    }
+    #expect(try ToldIncidents(log.report("--json")).recovered.map(\.failedRequests) == [count])
+  }
+
+  @Test(arguments: [(130, "Ended without"), (120, "started again")])
+  func onlyTheStartAtItsEndHasEndedAFault(start: Int, ending: String) throws {
+    let (first, second) = (60..<120, 131..<160)
+    var log = traffic { route, time in
+      (route == "/cart" ? first : second).contains(time) ? 500 : 200
+    }
+    for time in first { log.add("api-1", at: time, Self.noStock) }
+    for time in second { log.add("api-1", at: time, "ERROR the rates are out of date") }
+    log.add("api-1", at: start, "Server listening on port 8000")
+    let row = try log.report("--format", "markdown").split(separator: "\n").first { line in
+      line.hasPrefix("| 00:01:00")
+    }
+    #expect(row?.contains(ending) == true, "\(row ?? "")")
+  }
+
+  @Test(arguments: [([108], 0), ([101, 103, 105, 108], 1)])
+  func theWorkersOfOneStartAreNoRestartLoop(starts: [Int], incidents: Int) throws {
+    var log = traffic { _, second in (100..<108).contains(second) ? 502 : 200 }
+    for second in starts {
+      log.add("api-1", at: second, "[1] [INFO] Listening at: http://0.0.0.0:8000 (1)")
+      for worker in 7...10 {
+        log.add("api-1", at: second, "[\(worker)] [INFO] Booting worker with pid: \(worker)")
+      }
+    }
+    #expect(try log.told().count == incidents)
+  }
+
+  @Test func theErrorOfTheFaultBeforeIsNotListedBesideThePresentOne() throws {
+    let (first, second) = (100..<120, 131..<160)
+    var log = traffic(until: second.upperBound) { route, time in
+      (route == "/cart" ? first : second).contains(time) ? 500 : 200
+    }
+    for time in first { log.add("api-1", at: time, Self.noStock) }
+    for time in second { log.add("api-1", at: time, "ERROR the rates are out of date") }
+    let report = try log.report("--width", "200")
+    #expect(report.contains("Since 00:02:11") && !report.contains(/also:.*stock/), "\(report)")
+  }
+}
