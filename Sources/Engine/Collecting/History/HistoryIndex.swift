@@ -45,6 +45,8 @@ struct HistoryIndex: Codable, Equatable {
   mutating func add(_ sighting: Sighting) {
     guard let index = index(continuedBy: sighting) else { return sightings.append(sighting) }
     sightings[index].last = max(sightings[index].last, sighting.last)
+    // The first look may have come too early to know the cause.
+    sightings[index].loggedCause = sightings[index].loggedCause ?? sighting.loggedCause
     if sightings[index].line?.around == nil { sightings[index].line = sighting.line }
   }
 

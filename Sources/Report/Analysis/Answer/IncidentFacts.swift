@@ -36,12 +36,13 @@ struct IncidentFacts {
     // The reason of a failed start is the engine's message, which the quote has.
     let isQuote = status.basis == .startFailed && isQuoted
     let sentence = isQuote ? "\(subject) cannot be started" : status.sentence
-    // An outage has one start, which its size states.
-    let hasOwnTime = incident.outage == nil || Self.eventRules.contains(status.basis)
-    guard hasOwnTime, let time = status.since ?? incident.since, status.state != .recovering else {
+    // An outage has one start, which its size states; an event has only its own time.
+    let isEvent = Self.eventRules.contains(status.basis)
+    let onset = incident.outage == nil ? status.since ?? incident.since : nil
+    guard let time = isEvent ? status.since : onset, status.state != .recovering else {
       return sentence
     }
-    let word = Self.eventRules.contains(status.basis) ? "at" : "since"
+    let word = isEvent ? "at" : "since"
     return "\(sentence) (\(word) \(Phrase.zonedTime(time)))"
   }
 

@@ -45,11 +45,15 @@ struct SuccessiveFaults {
     return stretches.flatMap(dividedByPause).flatMap(dividedByError)
   }
 
-  /// Episodes are different faults if one has an error that the other is known to lack.
+  /// Episodes are different faults if one has an error or a gateway status that the other lacks.
   private func dividedByPause(_ stretch: [FailedWork]) -> [[FailedWork]] {
     stretch.split(where: isPause).reduce(into: []) { faults, episode in
       guard let earlier = faults.last else { return faults.append(episode) }
-      if hasError(episode, lackedBy: earlier) || hasError(earlier, lackedBy: episode) {
+      let differsInStatus = Set(earlier.map(\.isGatewayError)).isDisjoint(
+        with: episode.map(\.isGatewayError))
+      if differsInStatus && max(earlier.total, episode.total) >= OutagePolicy.minFailures
+        || hasError(episode, lackedBy: earlier) || hasError(earlier, lackedBy: episode)
+      {
         faults.append(episode)
       } else {
         faults[faults.count - 1] += episode

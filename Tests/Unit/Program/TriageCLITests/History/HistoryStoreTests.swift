@@ -145,4 +145,14 @@ struct HistoryStoreTests {
     #expect(index.sightings.map(\.fact?.text) == (isConverted ? ["api fails"] : []))
     #expect(errors.map(\.key.id) == (isConverted ? ["e12ab"] : []))
   }
+
+  @Test func aLaterLookAddsTheCauseThatTheFirstOneLacked() {
+    func time(_ second: Int64) -> Timestamp { Timestamp(nanoseconds: second * 1_000_000_000) }
+    var index = HistoryIndex(owner: owner)
+    var later = Sighting(of: "db", first: time(110), last: time(110))
+    later.loggedCause = Sighting.Fact(id: "docker/dependency-down", text: "db was not running")
+    index.add(Sighting(of: "db", first: time(101), last: time(101)))
+    index.add(later)
+    #expect(index.sightings.map(\.loggedCause) == [later.loggedCause])
+  }
 }

@@ -29,6 +29,15 @@ struct NeighboringOutageTests {
     #expect(try ToldIncidents(log.report("--json")).recovered.map(\.failedRequests) == [count])
   }
 
+  @Test(arguments: [(500, [20, 20]), (502, [40])])
+  func aPauseDividesSilentFailuresOnlyIfTheirStatusesDiffer(later: Int, counts: [Int]) throws {
+    let log = traffic { route, second in
+      route != "/cart"
+        ? 200 : (100..<120).contains(second) ? 504 : (130..<150).contains(second) ? later : 200
+    }
+    #expect(try ToldIncidents(log.report("--json")).recovered.map(\.failedRequests) == counts)
+  }
+
   @Test(arguments: [(130, "Ended without"), (120, "started again")])
   func onlyTheStartAtItsEndHasEndedAFault(start: Int, ending: String) throws {
     let (first, second) = (60..<120, 131..<160)

@@ -20,6 +20,16 @@ struct StoppedServiceTests {
         == (verdict == "FAULTY"))
   }
 
+  @Test(arguments: [true, false]) func theEndOfAnEarlierRunDoesNotDateAPause(isPaused: Bool) throws
+  {
+    var stack = Self.stack()
+    stack.add(
+      "web", started: isPaused ? 60 : 0, exit: isPaused ? nil : 143, restart: "always", ended: 50,
+      isPaused: isPaused)
+    let report = try stack.report()
+    #expect(report.contains(":00:50") != isPaused, "\(report)")
+  }
+
   @Test(arguments: [("Listening on http://0.0.0.0:8000", "FAULTY"), ("3 rows copied", "HEALTHY")])
   func aServerThatExitedWithZeroIsAFault(line: String, verdict: String) throws {
     var stack = Self.stack()
