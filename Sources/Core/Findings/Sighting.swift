@@ -12,6 +12,11 @@ package struct Sighting: Equatable, Sendable, Codable {
     /// Whether it says more than the class of an error.
     package var isSpecific: Bool { !id.hasPrefix("failure/") }
 
+    /// Whether it says only that a service was stopped or paused.
+    package var isAboutStop: Bool {
+      ["docker/service-stopped", "docker/dependency-down"].contains(id)
+    }
+
     package init(id: String, text: String) {
       self.id = id
       self.text = text

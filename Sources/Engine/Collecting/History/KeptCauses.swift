@@ -8,7 +8,6 @@ struct KeptCauses {
   let findings: [Finding]
   let workspace: Workspace?
 
-  private static let stopCauses = ["docker/service-stopped", "docker/dependency-down"]
   private static let maxRestartSeconds: Double = 5
 
   func keep(
@@ -19,13 +18,13 @@ struct KeptCauses {
       sighting.first = min(sighting.first, incident.since ?? sighting.first)
       return
     }
-    // A deployment starts its service again at once, so a longer stop that hurts others is a fault.
-    if Self.stopCauses.contains(cause.id), !incident.affected.isEmpty,
-      incident.since.map(sighting.last.seconds(since:)) ?? .infinity > Self.maxRestartSeconds
-    {
-      let state =
-        findingIDs(of: incident.root).contains("container/paused") ? "paused" : "not running"
-      sighting.loggedCause = Sighting.Fact(id: cause.id, text: "\(incident.root) was \(state)")
+    let state =
+      findingIDs(of: incident.root).contains("container/paused") ? "paused" : "not running"
+    let stop = Sighting.Fact(id: cause.id, text: "\(incident.root) was \(state)")
+    // A deployment starts its service again at once, so only a longer stop explains failures.
+    let age = incident.since.map(sighting.last.seconds(since:)) ?? .infinity
+    if stop.isAboutStop, age > Self.maxRestartSeconds {
+      sighting.loggedCause = stop
       return
     }
     // The class of an error adds nothing to the log of the front, which has the error itself.

@@ -67,13 +67,13 @@ package struct StackHistory: Sendable, Codable {
     }
   }
 
-  /// The times at which reports first found each cause in a service.
+  /// The times at which reports first found each cause of the failures of a service.
   ///
   /// A later look at the same cause may already see the failures of its repair.
-  package func diagnoses(of service: String) -> [Timestamp] {
+  package func diagnoses(of service: String, behind servers: [String] = []) -> [Timestamp] {
     let explained = sightings.filter { seen in seen.causeID != nil && seen.statedSize == nil }
     let firstLooks = explained.filter { seen in
-      seen.service == service
+      (seen.service == service || seen.front == service || servers.contains(seen.service))
         && !explained.contains { earlier in
           earlier.causeID == seen.causeID && earlier.first < seen.first
             && seen.first.seconds(since: earlier.last) <= Sighting.tolerance

@@ -73,7 +73,10 @@ struct PastIncidents {
   private func index(of sighting: Sighting, in incidents: [Incident]) -> Int? {
     // The period that an earlier release stated may span several faults, unlike its line.
     let time = sighting.statedSize == nil ? sighting.last : sighting.line?.time ?? sighting.last
-    let during = incidents.indices.filter { index in incidents[index].overlaps(time, time) }
+    let during = incidents.indices.filter { index in
+      incidents[index].overlaps(time, time)
+        || incidents[index].outage?.failures.wentOn(at: time) == true
+    }
     let withError = during.first { index in
       sighting.line != nil && sighting.hasError(of: incidents[index].line)
     }
@@ -121,7 +124,10 @@ extension Incident {
       Cause(ComposeState.changed.rawValue, $0.onset(of: sighting.service))
     }
     // A worker that is down fails no request, and the engine soon forgets how its run ended.
-    let ofEnd = (sighting.kind == .down ? sighting.loggedCause : nil).map { Cause($0.id, $0.text) }
+    // A stop at which no other service logged an error may have been meant.
+    let isQuietStop = sighting.loggedCause?.isAboutStop == true && sighting.line == nil
+    let end = sighting.kind == .down && !isQuietStop ? sighting.loggedCause : nil
+    let ofEnd = end.map { Cause($0.id, $0.text) }
     guard let known = sighting.fact.map({ Cause($0.id, $0.text) }) ?? ofChange ?? ofEnd else {
       return nil
     }

@@ -179,7 +179,10 @@ final class StackTimelines {
     for index in whole.indices.prefix(ServicePlaces.maxServices) {
       whole[index].backgroundErrors = background.groups(of: whole[index])
       timelines[index].backgroundErrors = whole[index].backgroundErrors
-      whole[index].diagnoses = evidence.history.diagnoses(of: whole[index].name)
+      if !evidence.history.sightings.isEmpty {
+        let name = whole[index].name
+        whole[index].diagnoses = evidence.history.diagnoses(of: name, behind: model.reach(of: name))
+      }
       whole[index].addLostRoutes(areIntended: removesRoute)
       timelines[index].addLostRoutes(areIntended: removesRoute)
     }

@@ -12,9 +12,10 @@ extension TriageReport {
   ) -> [Sighting] {
     guard assessment.verdict == .faulty else { return [] }
     return Story(self).incidents.filter { event in event.kind == .present }.map { event in
-      let time =
-        event.outage?.last
-        ?? (event.incident.kind == .down ? now : event.group?.extent.last.time ?? now)
+      let lastError = event.group?.extent.last.time
+      // The newest failures may still be too few to be a part of the period.
+      let lastFailure = event.outage?.last.map { last in max(last, lastError ?? last) }
+      let time = lastFailure ?? (event.incident.kind == .down ? now : lastError ?? now)
       var sighting = Sighting(of: event.incident.root, first: time, last: time)
       sighting.kind = event.incident.kind
       sighting.front = event.outage?.front

@@ -6,15 +6,17 @@ import Findings
 struct OutageDivision {
   private let whole: Outage
   private let services: [ServiceTimeline]
-  private let activity: Activity
+  private let front: ServiceTimeline
+  private var activity: Activity { front.activity }
   private let work: [FailedWork]
 
   init(_ whole: Outage, _ services: [ServiceTimeline]) {
     self.whole = whole
     self.services = services
-    activity = services.first { service in service.name == whole.front }?.activity ?? Activity()
+    front =
+      services.first { service in service.name == whole.front } ?? ServiceTimeline(whole.front)
     let countsFailures = whole.kind == .failed && whole.measure == .work
-    work = countsFailures ? FailedWork.all(of: whole, in: activity) : []
+    work = countsFailures ? FailedWork.all(of: whole, in: front.activity) : []
   }
 
   /// One outage for each fault and for each deployment that `isDeployment` confirms.
@@ -78,7 +80,8 @@ struct OutageDivision {
     let rest = work.filter { share in
       !deployments.contains { deployment in Self.isCaused(share, by: deployment) }
     }
-    let stretches = SuccessiveFaults(rest, of: activity, between: deployments, services).faults
+    let division = SuccessiveFaults(rest, of: front, between: deployments, services)
+    let stretches = division.faults
     var faults: [Outage] = []
     for (index, stretch) in stretches.enumerated() {
       let laterRoutes = Array(stretches[(index + 1)...].joined()).routes
@@ -89,8 +92,7 @@ struct OutageDivision {
         var outage = outage(of: fault)
         outage.isConcurrent = concurrent.count > 1
         if goesOn(fault, before: laterRoutes) { outage.status = .ongoing }
-        let isStray = outage.status == .over && fault.total < OutagePolicy.minFailures
-        if !isStray { faults.append(outage) }
+        if outage.status == .ongoing || !division.isStray(fault) { faults.append(outage) }
       }
     }
     let open = faults.indices.filter { index in faults[index].status == .ongoing }

@@ -5,9 +5,7 @@ extension OutageOnset {
   /// Whether something started at its end, nothing failed by itself, and no report found a cause.
   var isDeployment: Bool {
     let hasStart = !outage.restarted.isEmpty || isRefusedByReplacedServer
-    let wasDiagnosed = services.flatMap(\.diagnoses).contains { time in
-      outage.overlaps(time, nil, within: 0)
-    }
+    let wasDiagnosed = service(outage.front)?.wasDiagnosed(outage.failures) == true
     return hasStart && !wasDiagnosed && !hasOwnError && !ended.contains(where: hasCrashed)
   }
 

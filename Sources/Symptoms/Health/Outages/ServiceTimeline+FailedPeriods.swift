@@ -5,7 +5,8 @@ extension ServiceTimeline {
   var failedPeriods: [Outage] {
     let scans = PathScans(activity)
     var outages = activity.failures.kept.filter { burst in
-      burst.count >= OutagePolicy.minFailures && !scans.contain(record: burst.last.record)
+      (burst.count >= OutagePolicy.minFailures || wasDiagnosed(burst))
+        && !scans.contain(record: burst.last.record)
         && burst.successes <= burst.count * OutagePolicy.maxSuccessesPerFailure
     }.map { burst in
       var outage = Outage(front: name, failures: burst)
@@ -37,7 +38,15 @@ extension ServiceTimeline {
         outages[index].status = .over
       }
     }
-    return outages
+    // History never changes what is said of the present.
+    return outages.filter { outage in
+      outage.status == .over || outage.failures.count >= OutagePolicy.minFailures
+    }
+  }
+
+  /// Whether an earlier report found a cause while some of its failures went on.
+  func wasDiagnosed(_ failures: Burst) -> Bool {
+    failures.count >= HealthPolicy.minRequestFailures && diagnoses.contains(where: failures.wentOn)
   }
 
   private func onlyRoute(of burst: Burst) -> String? {

@@ -10,15 +10,17 @@ struct SuccessiveFaults {
   private let deployments: [Burst]
   /// The runs of failures of each route, which its next success ends.
   private let runs: [Burst]
+  private let front: ServiceTimeline
   private let services: [ServiceTimeline]
   private let errors: [ErrorSeries]
 
   init(
-    _ work: [FailedWork], of front: Activity, between deployments: [Burst],
+    _ work: [FailedWork], of front: ServiceTimeline, between deployments: [Burst],
     _ services: [ServiceTimeline]
   ) {
     (self.work, self.deployments, self.services) = (work, deployments, services)
-    runs = front.routes.flatMap(\.failures.kept)
+    self.front = front
+    runs = front.activity.routes.flatMap(\.failures.kept)
     errors = Self.newErrors(with: work, in: services)
   }
 
@@ -45,20 +47,42 @@ struct SuccessiveFaults {
     return stretches.flatMap(dividedByPause).flatMap(dividedByError)
   }
 
-  /// Episodes are different faults if one has an error or a gateway status that the other lacks.
+  /// Whether failures are too few for a fault, and have neither an error nor a diagnosis of their own.
+  func isStray(_ work: [FailedWork]) -> Bool {
+    work.total < OutagePolicy.minFailures && !wasDiagnosed(work) && !hasError(work, in: services)
+  }
+
   private func dividedByPause(_ stretch: [FailedWork]) -> [[FailedWork]] {
     stretch.split(where: isPause).reduce(into: []) { faults, episode in
-      guard let earlier = faults.last else { return faults.append(episode) }
-      let differsInStatus = Set(earlier.map(\.isGatewayError)).isDisjoint(
-        with: episode.map(\.isGatewayError))
-      if differsInStatus && max(earlier.total, episode.total) >= OutagePolicy.minFailures
-        || hasError(episode, lackedBy: earlier) || hasError(earlier, lackedBy: episode)
+      if let earlier = faults.last, !differs(earlier, from: episode),
+        !differs(episode, from: earlier)
       {
-        faults.append(episode)
-      } else {
         faults[faults.count - 1] += episode
+      } else {
+        faults.append(episode)
       }
     }
+  }
+
+  /// Whether an episode has an error, a status or a diagnosis that another is known to lack.
+  private func differs(_ episode: [FailedWork], from other: [FailedWork]) -> Bool {
+    guard !isStray(episode), let period = other.span else { return false }
+    // A few stray failures do not prolong a fault, whatever a lost log said of them.
+    let witnesses = isStray(other) ? services : services.filter { !$0.lacksLog(of: period) }
+    if hasError(episode, in: witnesses) { return true }
+    if wasDiagnosed(episode), wasDiagnosed(other) || episode.routes.isDisjoint(with: other.routes) {
+      return true
+    }
+    return Set(episode.map(\.isGatewayError)).isDisjoint(with: other.map(\.isGatewayError))
+  }
+
+  private func wasDiagnosed(_ work: [FailedWork]) -> Bool {
+    work.span.map(front.wasDiagnosed) == true
+  }
+
+  private func hasError(_ work: [FailedWork], in logs: [ServiceTimeline]) -> Bool {
+    work.total >= HealthPolicy.minRepeats
+      && Self.newErrors(with: work, in: logs).contains { error in error.distance(to: work) != nil }
   }
 
   /// Whether work succeeded between two failures, and neither a route's failures nor an error went on.
@@ -71,17 +95,6 @@ struct SuccessiveFaults {
       && !runs.contains { run in
         run.first.record <= earlier.record && later.record <= run.last.record
       }
-  }
-
-  private func hasError(_ episode: [FailedWork], lackedBy other: [FailedWork]) -> Bool {
-    guard episode.total >= OutagePolicy.minFailures, let period = other.span else { return false }
-    // A few stray failures do not prolong a fault, whatever a lost log said of them.
-    let witnesses = services.filter { service in
-      period.count < OutagePolicy.minFailures || !service.lacksLog(of: period)
-    }
-    return Self.newErrors(with: episode, in: witnesses).contains { error in
-      error.distance(to: episode) != nil
-    }
   }
 
   private func dividedByError(_ stretch: [FailedWork]) -> [[FailedWork]] {

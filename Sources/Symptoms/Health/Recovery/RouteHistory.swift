@@ -35,7 +35,17 @@ package struct RouteHistory: Sendable {
       route.successes > failures.count * HealthPolicy.longSeries
       || responses.kind.isOfGateway && servesAgain
     let isSeries = partialFailure != nil || failures.count >= HealthPolicy.minRepeats
-    return isSeries || !mayBeAccident ? (failures, responses) : nil
+    return isSeries || !mayBeAccident || repeatsException(failures) ? (failures, responses) : nil
+  }
+
+  /// Whether its last attempts each ended in the same exception with an application frame.
+  private func repeatsException(_ failures: Burst) -> Bool {
+    failures.count > 1
+      && activity.errors.all.contains { group in
+        group.error.frame != nil && group.lastSeries?.count ?? 0 >= failures.count
+          && abs(group.last.record - failures.last.record) <= HealthPolicy.lastRecords
+          && activity.work(failedBy: group).contains { failed in failed.text == route.text }
+      }
   }
 
   var timeOfLastSuccess: Timestamp? {

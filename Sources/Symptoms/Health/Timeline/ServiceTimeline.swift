@@ -71,7 +71,7 @@ package struct ServiceTimeline: Equatable, Sendable {
   package var replicas: [String: Activity] = [:]
   /// Its ready lines over the whole log.
   package var readyLines: [Burst] = []
-  /// The times of the failures at which earlier reports first found a cause in it.
+  /// The times of the failures at which earlier reports first found a cause in it or behind it.
   package var diagnoses: [Timestamp] = []
   /// The periods in which a route that it had served got only 404.
   package var lostRoutes: [Outage] = []

@@ -26,17 +26,13 @@ struct KeptCausesTests {
     #expect((sighting.fact ?? sighting.loggedCause != nil) == isKept)
   }
 
-  @Test(arguments: [
-    (Int64(112), ["api"], true), (Int64(103), ["api"], false), (Int64(112), [String](), false),
-  ])
-  func aStopIsKeptIfItOutlastsARestartAndHurtsOthers(
-    look: Int64, affected: [String], isKept: Bool
-  ) {
+  @Test(arguments: [(Int64(112), true), (103, false)])
+  func aStopIsKeptIfItOutlastsARestart(look: Int64, isKept: Bool) {
     var cause = FoundCause(
       id: "docker/dependency-down", confidence: .likely, title: "", explanation: "")
     cause.failureClass = .connectionRefused
     var sighting = Sighting(of: "db", first: time(look), last: time(look))
-    let incident = Incident(root: "db", affected: affected, since: time(100))
+    let incident = Incident(root: "db", since: time(100))
     KeptCauses(findings: [], workspace: nil).keep(cause, headline: "", of: incident, in: &sighting)
     #expect(sighting.loggedCause?.text == (isKept ? "db was not running" : nil))
   }

@@ -24,24 +24,44 @@ struct SeenFaultTests {
     return sighting
   }
 
-  /// The causes of the rows for a period of gateway errors that ends with a start.
-  private func rows(failing period: Range<Int>, _ sightings: [Sighting]) throws -> [String] {
-    var log = TimedStackLog()
-    log.add("api-1", at: period.upperBound, "Server listening on port 8000")
-    for second in 0..<300 { log.request(at: second, status: period.contains(second) ? 502 : 200) }
+  private func report(_ log: TimedStackLog, _ sightings: [Sighting], _ options: String...) throws
+    -> String
+  {
     var history = StackHistory()
     history.sightings = sightings
     let folder = try TemporaryFolder()
     try folder.write("day.log", log.text)
     try folder.write(StackHistory.name, String(decoding: history.json, as: UTF8.self))
-    let report = withExtendedLifetime(folder) {
-      AnalyzeCommand.run(arguments: [folder.path, "--width", "200"]).output
+    return withExtendedLifetime(folder) {
+      AnalyzeCommand.run(arguments: [folder.path] + options).output
     }
-    return report.matches(of: /the report said (\S+)/).map { match in String(match.1) }
+  }
+
+  /// The causes of the rows for a period of gateway errors that ends with a start.
+  private func rows(failing period: Range<Int>, _ sightings: [Sighting]) throws -> [String] {
+    var log = TimedStackLog()
+    log.add("api-1", at: period.upperBound, "Server listening on port 8000")
+    for second in 0..<300 { log.request(at: second, status: period.contains(second) ? 502 : 200) }
+    let text = try report(log, sightings, "--width", "200")
+    return text.matches(of: /the report said (\S+)/).map { match in String(match.1) }
   }
 
   @Test func aBriefFaultWithACauseIsNoInterruption() throws {
     #expect(try rows(failing: 100..<110, [look(at: 106, cause: "app/port")]) == ["app/port"])
+  }
+
+  @Test(arguments: [(true, [3, 3]), (false, [6])])
+  func theFewFailuresOfAQuietStackAreTwoFaultsIfReportsFoundTwoCauses(isSeen: Bool, counts: [Int])
+    throws
+  {
+    var log = TimedStackLog()
+    for second in stride(from: 0, to: 300, by: 5) {
+      let fails = (100...110).contains(second) || (135...145).contains(second)
+      log.request(at: second, status: fails ? 500 : 200)
+    }
+    let looks = [look(at: 112, cause: "app/port"), look(at: 140, cause: "app/login")]
+    let told = try ToldIncidents(report(log, isSeen ? looks : [], "--json"))
+    #expect(told.recovered.map(\.failedRequests) == counts)
   }
 
   @Test func aLookWithoutACauseIsNoDiagnosis() {

@@ -65,6 +65,28 @@ struct NeighboringOutageTests {
     #expect(try log.told().count == incidents)
   }
 
+  @Test(arguments: [(2, true, "FAULTY"), (2, false, "HEALTHY"), (1, true, "HEALTHY")])
+  func theSameExceptionAtTheLastTwoAttemptsIsNoAccident(
+    failures: Int, raises: Bool, verdict: String
+  ) throws {
+    let failing = [100, 105].suffix(failures)
+    var log = TimedStackLog()
+    log.add("api-1", at: 0, "Server listening on port 8000")
+    for second in 1...100 { log.request("/cart", at: second - 1) }
+    for second in failing {
+      let trace =
+        #"Traceback (most recent call last):\n  File \"/app/a.py\", line 4, in get\nShelfError: gone\n"#
+      if raises {
+        log.add(
+          "api-1", at: second, #"{"level":"ERROR","message":"failed","exc_info":"\#(trace)"}"#)
+      }
+      log.request("/cart", at: second, status: 500)
+    }
+    for second in 106..<120 { log.request("/price", at: second) }
+    let report = try log.report()
+    #expect(report.hasPrefix(verdict), "\(report)")
+  }
+
   @Test func theErrorOfTheFaultBeforeIsNotListedBesideThePresentOne() throws {
     let (first, second) = (100..<120, 131..<160)
     var log = traffic(until: second.upperBound) { route, time in
