@@ -68,6 +68,26 @@ rules:
       match:
         - |
           postgres-1  | FATAL:  could not open file "global/pg_filenode.map": Permission denied
+  - match: 'too many connections for role "{user}"'
+    class: limit-reached
+    any-program: true
+    object: '{user}'
+    meaning: The role has reached its own connection limit, which max_connections does not change.
+    fix: Lower the pool sizes of its clients. If the limit of {user} is lower than intended, raise it with ALTER ROLE and CONNECTION LIMIT.
+    source: PostgreSQL manual, ALTER ROLE
+    examples:
+      match:
+        - '2026-01-05 10:00:00.000 UTC [52] FATAL:  too many connections for role "shop"'
+  - match: 'too many connections for database "{database}"'
+    class: limit-reached
+    any-program: true
+    object: '{database}'
+    meaning: The database has reached its own connection limit, which max_connections does not change.
+    fix: Lower the pool sizes of its clients. If the limit of {database} is lower than intended, raise it with ALTER DATABASE and CONNECTION LIMIT.
+    source: PostgreSQL manual, ALTER DATABASE
+    examples:
+      match:
+        - '2026-01-05 10:00:00.000 UTC [52] FATAL:  too many connections for database "shop"'
   - match: 'role "{user}" does not exist'
     class: database-not-prepared
     any-program: true
@@ -975,16 +995,13 @@ rules:
         meaning: All connections for ordinary users are in use.
         fix: Lower the pool sizes of the clients, or raise max_connections in command:.
         source: orioledb/postgres src/backend/utils/init/postinit.c @6aeb4e48
-      - 'too many connections for role "{user}"'
-      - 'too many connections for database "{database}"'
     source: 'postgres/postgres src/backend, and recordings of 14 to 16'
     examples:
       match:
         - '2026-01-05 10:00:00.000 UTC [52] FATAL:  sorry, too many clients already'
         - '2026-01-05 10:00:00.000 UTC [52] FATAL:  remaining connection slots are reserved for non-replication superuser connections'
-        - '2026-01-05 10:00:00.000 UTC [52] FATAL:  too many connections for role "shop"'
-        - '2026-01-05 10:00:00.000 UTC [52] FATAL:  too many connections for database "shop"'
       no-match:
+        - '2026-01-05 10:00:00.000 UTC [52] FATAL:  too many connections for role "shop"'
         - '2026-01-05 10:00:00.000 UTC [1] LOG:  checkpoint starting: time'
 
   - id: postgres/user-unknown

@@ -1,7 +1,7 @@
 title: 'All PostgreSQL connections are in use'
 explanation: >-
-  New connections are refused at max_connections, or at the limit of a role or database. Usually the
-  connection pools of all clients add up to more than that.
+  New connections are refused at max_connections. Usually the connection pools of all clients add up
+  to more than that.
 class: limit-reached
 applies-to: postgres
 evidence:
