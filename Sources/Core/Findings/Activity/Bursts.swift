@@ -62,7 +62,8 @@ package struct Burst: Equatable, Sendable, Codable {
   /// Whether it went on at a time, as far as the gaps between its occurrences can tell.
   package func wentOn(at time: Timestamp) -> Bool {
     guard let start = first.time, let end = last.time else { return false }
-    let gap = end.seconds(since: start) / Double(max(1, count - 1))
+    // After a long gap, another fault may have begun.
+    let gap = min(Sighting.tolerance, end.seconds(since: start) / Double(max(1, count - 1)))
     // A server logs its error a moment before the failed request.
     return start.seconds(since: time) <= 0.5 && time.seconds(since: end) <= gap
   }

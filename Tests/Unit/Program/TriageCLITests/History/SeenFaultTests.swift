@@ -64,6 +64,14 @@ struct SeenFaultTests {
     #expect(told.recovered.map(\.failedRequests) == counts)
   }
 
+  @Test(arguments: [(Int64(1210), true), (Int64(1300), false)])
+  func rareFailuresDoNotGoOnLongAfterTheLastOne(look: Int64, wentOn: Bool) {
+    let failures = Burst(
+      first: Occurrence(record: 1, line: 1, time: Self.time(0)),
+      last: Occurrence(record: 5, line: 5, time: Self.time(1200)), count: 5)
+    #expect(failures.wentOn(at: Self.time(look)) == wentOn)
+  }
+
   @Test func aLookWithoutACauseIsNoDiagnosis() {
     var history = StackHistory()
     history.sightings = [look(at: 106, cause: nil)]
