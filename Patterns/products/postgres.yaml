@@ -77,7 +77,7 @@ rules:
     source: PostgreSQL manual, ALTER ROLE
     examples:
       match:
-        - '2026-01-05 10:00:00.000 UTC [52] FATAL:  too many connections for role "shop"'
+        - 'postgres-1  | 2026-01-05 10:00:00.000 UTC [52] FATAL:  too many connections for role "shop"'
   - match: 'too many connections for database "{database}"'
     class: limit-reached
     any-program: true
