@@ -271,7 +271,7 @@ let package = Package(
         "Essentials", "Findings", "Health", "Intake", "JSON", "Live", "Platform", "Redaction",
         "Remedies",
         "ReportModel", "StackModel",
-      ]),
+      ], resources: [.embedInCode("Snapshots/snapshot.sh")]),
 
     module(
       "Program/TriageKit",

@@ -1,23 +1,31 @@
-# How to back up a data store before new code or a migration runs against it, and how to restore it.
+# What `fix --apply` asks a server before it takes a snapshot of its files, and how it counts the server's rows.
 #
 # variables  identify a custom image of the server
 #
-# These scripts run in the server's container, each after `login`.
-# manual     prints a backup; users see this command, so with `login` it must fit in one line of 1,000 bytes
-# client     reads SQL from its standard input
-# dump       prints the backup
-# accounts   prints the users and roles
-# survey     prints `bytes`, a tab and the size; and `obstacle`, a tab and a reason if no restore can work
+# These scripts run in the server's container, each after `login`, and must leave no error in the server's log.
+# survey     prints these lines, with a tab before a value. $LOGTRIAGE_COMMAND has the container's command, a word a line.
+#              path PATH        a folder that holds data, and must therefore be on a volume
+#              obstacle REASON  a stop would lose data, or a restore of this server alone could not work
+#              answered         the server has been asked for its replicas and its primary
+#              pause            all data survives a power cut, so a pause is enough; otherwise the container is stopped
+#              empty            it holds nothing that could be lost, and gets no snapshot
+#            The survey of the kind `any` runs as well for each server that is to be stopped.
+# ready      succeeds once the server handles requests, where an open port does not show that; it has no login
 # count      prints `table`, a tab and a name for each table, then `listed`, and then `rows`, a tab, a name, a tab and a
-#            number for those that it can count within $seconds. Its queries must leave no error in the server's log.
-#
-# restore    the main part of the restore script, which runs on the host. It may use $dump, $accounts, $stamp, and the
-#            functions sql, print_dump, is_whole, stop_clients and fail. However it ends, the present data must survive.
-#
-# `fix --apply` makes a backup only if the row has `restore` and what it needs.
+#            number for those that it can count within $seconds
+# manual     prints a dump; users see this command, so with `login` it must fit in one line of 1,000 bytes
+- kind: any
+  # A shell without a trap does not pass SIGTERM (bit 0x4000) on, so the engine would kill the server.
+  survey: |
+    pid=1
+    case $(cat /proc/1/comm) in *init | tini*) read -r pid rest < /proc/1/task/1/children ;; esac
+    case $(cat "/proc/$pid/comm") in
+      sh | ash | bash | dash | *.sh) caught=$(sed -n 's/^SigCgt:.*\(....\)$/\1/p' "/proc/$pid/status") ;;
+      *) exit 0 ;;
+    esac
+    [ $((0x$caught & 0x4000)) != 0 ] || printf 'obstacle\ta stop would kill it, since a shell starts it without exec\n'
 - kind: postgres
   variables: [PG_MAJOR]
-  extension: sql
   # Bitnami's images give a custom user no special rights, and keep the superuser's password in another variable.
   login: >-
     value() { printenv "$1" || cat "$(printenv "$1_FILE")" 2>/dev/null; };
@@ -28,27 +36,30 @@
     sql="psql -XAtqw -v ON_ERROR_STOP=1 -d template1";
     own="from pg_database where datallowconn and not datistemplate and datname !~ '^before_restore_'";
   manual: pg_dumpall -w
-  client: $sql
-  # The first line names the databases in hexadecimal, which needs no quoting. An unused `postgres` is left out.
-  dump: |
-    [ "$($sql -d postgres -c "select exists (select from pg_class where oid >= 16384)" 2>/dev/null)" != f ] ||
-      own="$own and datname <> 'postgres'"
-    $sql -c "select '-- databases: ' || coalesce(string_agg(encode(convert_to(datname, 'UTF8'), 'hex'), ','), '') $own" || exit
-    ids=$($sql -c "select oid $own") || exit
-    for id in $ids; do
-      PGDATABASE=$($sql -c "select datname from pg_database where oid = $id") pg_dump -w --create || exit
-    done
-    echo '-- end of the dump'
-  accounts: pg_dumpall -w --roles-only -l template1
+  ready: grep -qs ^ready "$PGDATA/postmaster.pid"
+  # Recovery empties unlogged tables, and lacks the last asynchronous commits.
   survey: |
-    ids=$($sql -c "select oid $own and has_database_privilege(oid, 'connect')") || exit
-    $sql -c "select E'bytes\t' || coalesce(sum(pg_database_size(oid)), 0) $own and has_database_privilege(oid, 'connect')" \
-      -c "select E'obstacle\tthe account ' || current_user || ' is no superuser' where current_setting('is_superuser') = 'off'"
+    grep -qsxE 'postgres|postmaster' /proc/[0-9]*/comm || { [ -e "$PGDATA/PG_VERSION" ] || [ -d /bitnami ] || echo empty; exit; }
+    ids=$($sql -c "select oid from pg_database where datallowconn and has_database_privilege(oid, 'connect')") || exit 0
+    $sql <<'END' || exit 0
+    select E'path\t' || setting from pg_settings where name = 'data_directory';
+    select E'path\t' || pg_tablespace_location(oid) from pg_tablespace where pg_tablespace_location(oid) <> '';
+    select E'obstacle\tit is a replica' where pg_is_in_recovery();
+    select E'obstacle\tit has replicas, which would be ahead of the restored data'
+      where exists (select from pg_stat_replication) or exists (select from pg_replication_slots);
+    select E'obstacle\tit has a subscription, whose publisher would not send the rows again' from (select subname from pg_subscription) s;
+    select 'answered';
+    END
+    wal=$(readlink "$PGDATA/pg_wal") && printf 'path\t%s\n' "$wal"
+    unsafe=$($sql -c "select 1 where current_setting('synchronous_commit') = 'off'
+      or exists (select from pg_database where datallowconn and not has_database_privilege(oid, 'connect'))") || exit 0
     for id in $ids; do
-      PGDATABASE=$($sql -c "select datname from pg_database where oid = $id") psql -XAtqw -c "
-        select E'obstacle\tthe extension ' || extname || ' needs its own restore procedure'
-        from pg_extension where extname in ('timescaledb', 'citus')" || exit
+      found=$(PGDATABASE=$($sql -c "select datname from pg_database where oid = $id") psql -XAtqw -c "
+        select 1 from pg_class where relpersistence = 'u' union all
+        select 1 from pg_db_role_setting where setconfig::text ~ 'synchronous_commit' limit 1") || exit 0
+      unsafe=$unsafe$found
     done
+    [ -n "$unsafe" ] || echo pause
   count: |
     deadline=$(($(date +%s) + seconds))
     ids=$($sql -c "select oid $own and has_database_privilege(oid, 'connect')") || exit
@@ -69,71 +80,8 @@
     END
     done
     true
-  restore: |
-    list=$(sed -n '1s/^-- databases: \([0-9a-f,]*\)$/\1/p' "$dump")
-    [ -n "$list" ] || fail "The server had no database with any table when the backup was made. Nothing was changed."
-    names="(select name, ('before_restore_${stamp}_' || name)::name as former
-      from (select convert_from(decode(hex, 'hex'), 'UTF8') as name from unnest(string_to_array('$list', ',')) hex) n) names"
-    exists() { echo "$1 in (select datname from pg_database)"; }
-    absent=$(echo "select string_agg(md5(name), ',') from $names where not $(exists name)" | sql) ||
-      fail "The server does not answer. Nothing was changed."
-
-    # Renames all of the databases or none. Their sessions have to end for that.
-    rename() {
-      sql <<END
-    do \$\$ declare one record; begin
-      for one in select * from $names where $(exists "$1") loop
-        perform pg_terminate_backend(pid) from pg_stat_activity where datname = one.$1;
-        execute format('alter database %I rename to %I', one.$1, one.$2);
-      end loop;
-    end \$\$
-    END
-    }
-    # Drops only what this script has begun to create: a database whose present data is set aside, or that was absent.
-    drop_incomplete() {
-      sql > /dev/null <<END
-    select format('select pg_terminate_backend(pid) from pg_stat_activity where datname = %L', name),
-      format('drop database %I', name)
-    from $names where $(exists name) and ($(exists former) or strpos('$absent', md5(name)) > 0) \gexec
-    END
-    }
-    put_back() {
-      trap '' HUP INT TERM
-      drop_incomplete && rename former name ||
-        fail "The restore failed. Your data is unharmed in the databases before_restore_${stamp}_*; rename them back."
-      [ -z "$created" ] || echo "$created" | sed 's/^CREATE/DROP/' | sql
-      fail "The restore failed, and the databases are as they were before."
-    }
-    # The last statement shows that the server has received the whole dump.
-    load() { [ "$({ LC_ALL=C sed "$1" "$dump" && echo "select 'whole';"; } | sql | tail -n 1)" = whole ]; }
-
-    # Roles that exist keep their present passwords and rights.
-    roles=$(echo "select 'exists ' || quote_ident(rolname) from pg_roles" | sql | awk '
-      FILENAME != file { exists[substr($0, 8)]; next }
-      /^CREATE ROLE / { name = substr($0, 13, length($0) - 13); if (!(name in exists)) { missing[name]; print }; next }
-      { for (name in missing) if (index($0, "ALTER ROLE " name " ") == 1 || /^GRANT / && (index($0, "GRANT " name " TO ") == 1 ||
-          index($0, " TO " name " ") || index($0, " TO " name ";"))) { print; break } }' file="$accounts" - "$accounts")
-    created=
-    stop_clients
-    trap put_back HUP INT TERM
-    if [ -n "$roles" ]; then
-      printf '%s\n' "$roles" | sql --single-transaction -f - || fail "The missing roles cannot be created. Nothing was changed."
-      created=$(printf '%s\n' "$roles" | grep '^CREATE ROLE ')
-    fi
-    echo "The present databases are renamed to before_restore_${stamp}_*."
-    rename name former || rename name former || put_back
-    if ! load ''; then
-      # pg_dump empties the search path, in which a function of an index or a generated column may look for another.
-      echo "Trying again with the schema public in the search path."
-      drop_incomplete && load "/^\\\\connect /,/^SELECT pg_catalog.set_config('search_path'/ s/'search_path', ''/'search_path', 'public'/" ||
-        put_back
-    fi
-    trap - HUP INT TERM
-    [ -z "$created" ] || echo "$created" | sed 's/^CREATE ROLE \(.*\);/Created the missing role \1./'
-    echo "Restored. What was written since the backup is still in before_restore_${stamp}_*; drop those when you no longer need them."
 - kind: mysql
   variables: [MARIADB_VERSION, MYSQL_MAJOR]
-  extension: sql
   login: >-
     value() { for name in "MARIADB_$1" "MYSQL_$1"; do printenv "$name" || cat "$(printenv "${name}_FILE")" 2>/dev/null && return; done; };
     client=$(command -v mariadb || echo mysql); export MYSQL_PWD="$(value ROOT_PASSWORD)"; account="-hlocalhost -uroot";
@@ -142,54 +90,27 @@
     sql="$client $account -NBr --default-character-set=utf8mb4 --max-allowed-packet=1G";
     own="not regexp '^(mysql|sys|(information|performance)_schema|restore_trial_.*|#.*)$'";
   manual: $(command -v mariadb-dump || echo mysqldump) $account --single-transaction --no-tablespaces --routines --events -A
-  client: $sql
-  # MySQL refuses to restore a dump that contains its own transaction ids (GTIDs); MariaDB lacks that option. A view of a
-  # missing table cannot be dumped. Triggers and events come last, since they must not run in the trial of a restore.
-  dump: |
-    dump="$(command -v mariadb-dump || echo mysqldump) $account --max-allowed-packet=1G --single-transaction --no-tablespaces --hex-blob"
-    if $dump --help | grep -q set-gtid-purged; then dump="$dump --set-gtid-purged=OFF"; fi
-    names=$($sql -e "select schema_name from information_schema.schemata where schema_name $own") || exit
-    views=$($sql -e "select concat('--ignore-table=', table_schema, '.', table_name) from information_schema.tables
-      where table_schema $own and table_type = 'VIEW' and (table_comment like '%invalid%'
-        or (table_schema, table_name) not in (select table_schema, table_name from information_schema.columns))") || exit
-    dump() (
-      set -f -- "$@"
-      IFS='
-    '
-      set -- "$@" $views --databases -- $names
-      unset IFS
-      $dump "$@"
-    )
-    if [ -n "$names" ]; then
-      dump --skip-triggers --routines --add-drop-database || exit
-      echo '-- triggers and events'
-      dump --no-data --no-create-db --no-create-info --events || exit
-    fi
-    echo '-- end of the dump'
-  # Each line ends with its account in hexadecimal. MariaDB lists a role as a user without a host. A server that
-  # resolves no host names ignores the accounts that have one, and answers that they do not exist.
-  accounts: |
-    echo '-- accounts'
-    $sql -e 'set print_identified_with_as_hex = on' 2>/dev/null && hex='set print_identified_with_as_hex = on;'
-    list=$($sql -e "select hex(concat(user, '@', host)), concat(quote(user), if(host = '', '', concat('@', quote(host))))
-      from mysql.user where user not regexp '^(mysql|mariadb)[.]' and user <> 'PUBLIC'") || exit
-    for part in 'create user' 'grants for'; do
-      printf '%s\n' "$list" | while read -r id name; do
-        case $part$name in
-          create*\'@\'* | grants*) lines=$($sql -e "$hex show $part $name" 2>&1) ;;
-          *) lines="CREATE ROLE $name" ;;
-        esac || case $lines in
-          *'ERROR 1133'* | *'ERROR 1141'* | *'ERROR 1396'*) continue ;;
-          *) echo "$lines" >&2; exit 1 ;;
-        esac
-        printf '%s\n' "$lines" | sed "s/\$/; -- account $id;/"
-      done || exit
-    done
+  # Only InnoDB survives a power cut, and only root sees all tables and replicas. The two servers name the state of a
+  # replica differently; --force goes on after the statement that is unknown.
   survey: |
-    $sql -e "select 'bytes', coalesce(sum(data_length), 0) from information_schema.tables where table_schema $own" || exit
-    $sql -e 'show grants' | grep -Eq '^GRANT (ALL PRIVILEGES|.*SUPER.*) ON \*\.\*' ||
-      $sql -e "select 'obstacle', concat('the account ', substring_index(current_user(), '@', 1), ' is no administrator')"
-  # MariaDB and MySQL name the time limit differently; --force goes on after the one that is unknown.
+    grep -qsxE 'mysqld|mariadbd' /proc/[0-9]*/comm || { [ -d /var/lib/mysql/mysql ] || [ -d /bitnami ] || echo empty; exit; }
+    $sql -e "select 'path', @@datadir" || exit 0
+    case $account in *-uroot) ;; *) exit 0 ;; esac
+    $sql <<END || exit 0
+    select 'path', @@innodb_log_group_home_dir;
+    select 'path', @@innodb_data_home_dir;
+    select 'obstacle', 'it has replicas, which would be ahead of the restored data' from information_schema.processlist
+      where command like 'Binlog Dump%';
+    select 'obstacle', concat('a stop would empty the MEMORY table ', table_name) from information_schema.tables
+      where table_schema $own and engine = 'MEMORY';
+    select 'pause' from dual where @@innodb_flush_log_at_trx_commit > 0 and not exists
+      (select 1 from information_schema.tables where table_schema $own and engine <> 'InnoDB');
+    END
+    printf '%s\n' 'show replica status;' 'show slave status;' 'show all slaves status;' \
+      "show variables where variable_name = 'wsrep_on' and value = 'ON';" \
+      "select 1 from performance_schema.replication_group_members where member_state <> 'OFFLINE';" |
+      $sql --force 2> /dev/null | grep -q . && printf 'obstacle\tit is a replica, or a node of a cluster\n'
+    echo answered
   count: |
     deadline=$(($(date +%s) + seconds))
     name="concat(table_schema, '.', table_name)"
@@ -205,48 +126,49 @@
         from $tables order by data_length"
     } | $sql --force --binary-mode 2>/dev/null
     true
-  # These servers cannot rename a database. So the dump is tried under other names, and the present data is saved.
-  restore: |
-    # The last statement shows that the server has received the whole dump. An error's statement is left out, since it holds data.
-    load() {
-      result=$({ LC_ALL=C sed "$2" "$1" && echo "select 'whole';"; } | sql --binary-mode 2>&1 | grep -aiE '^(whole$|error)')
-      [ "$result" = whole ] || { echo "$result" >&2; false; }
-    }
-    drop_trial() {
-      echo "select concat('drop database \`', replace(schema_name, '\`', '\`\`'), '\`;') from information_schema.schemata
-        where schema_name regexp '^restore_trial_'" | sql | { echo 'set foreign_key_checks = 0;'; cat; } | sql
-    }
-    end_trial() { drop_trial; fail "The server cannot load this dump. Nothing was changed."; }
-    put_back() {
-      trap '' HUP INT TERM
-      load "$present" '' || fail "The restore failed. Your data from just before it is in $PWD/$present."
-      fail "The restore failed, and the databases are as they were before."
-    }
-
-    echo "Trying the dump in the temporary databases restore_trial_*."
-    trap end_trial HUP INT TERM
-    load "$dump" '/^-- triggers and events$/q
-      /^\/\*!40000 DROP DATABASE /s/`/`restore_trial_/
-      /^CREATE DATABASE /s/`/`restore_trial_/
-      /^ALTER DATABASE /s/`/`restore_trial_/
-      /^USE /s/`/`restore_trial_/' || end_trial
-    drop_trial
-    trap - HUP INT TERM
-
-    stop_clients
-    present=before-restore-$stamp.sql
-    print_dump > "$present" && is_whole "$present" || { rm -f "$present"; fail "The present data cannot be saved. Nothing was changed."; }
-    echo "Saved the present data as $PWD/$present."
-    # Accounts that exist keep their present passwords and rights.
-    existing=$(echo "select concat('-- account ', hex(concat(user, '@', host)), ';') from mysql.user" | sql) &&
-      missing=$(grep -F -e '-- account ' "$accounts" | grep -vF -e "$existing" | sed 's/ -- account [0-9A-F]*;$//') &&
-      printf '%s\n' "$missing" | sql || fail "The missing accounts cannot be created. No data was changed."
-    trap put_back HUP INT TERM
-    load "$dump" '' || put_back
-    trap - HUP INT TERM
-    printf '%s\n' "$missing" | sed -nE 's/^CREATE (USER|ROLE) ([^ ;]*).*/Created the missing account \2./p'
-    echo "Restored. What was written since the backup is still in $PWD/$present."
 - kind: mongodb
-  extension: archive
+  variables: [MONGO_MAJOR]
   manual: >-
     mongodump --archive ${MONGO_INITDB_ROOT_USERNAME:+-u "$MONGO_INITDB_ROOT_USERNAME" -p "$MONGO_INITDB_ROOT_PASSWORD"}
+  # This command needs no login.
+  survey: |
+    grep -qsxE 'mongo[ds]' /proc/[0-9]*/comm || { [ -e /data/db/storage.bson ] || [ -d /bitnami ] || echo empty; exit; }
+    printf '%s\n' "$LOGTRIAGE_COMMAND" | sed -n 's/^--dbpath=/path\t/p; /^--dbpath$/{n;s/^/path\t/p;}'
+    "$(command -v mongosh || command -v mongo)" --quiet --eval '
+      var node = db.isMaster(), others = (node.hosts || []).concat(node.passives || []).length > 1;
+      print(others || node.msg == "isdbgrid" ? "obstacle\tit is a node of a cluster\nanswered" : "answered")' 2> /dev/null
+    true
+- kind: redis
+  variables: [REDIS_DOWNLOAD_SHA]
+  ready: '! "$(command -v redis-cli || command -v valkey-cli)" ping 2>&1 | grep -q LOADING'
+  # Redis saves at a stop only if it has save points, and refuses to stop if that fails; so a save is tried first.
+  # A server that evicts any key and saves nothing is a cache.
+  survey: |
+    grep -qsxE '(redis|valkey)-server' /proc/[0-9]*/comm || { [ -n "$(ls -A /data)" ] || [ -d /bitnami ] || echo empty; exit; }
+    refuse() { printf 'obstacle\t%s\n' "$1"; exit; }
+    port=$(cat /proc/[0-9]*/cmdline | tr '\0' '\n' | sed -nE 's/^[^ ]*(redis|valkey)-server [^ ]*:([0-9]+).*/\2/p' | head -1)
+    cli() { "$(command -v redis-cli || command -v valkey-cli)" -h 127.0.0.1 -p "${port:-6379}" "$@" 2> /dev/null | tr -d '\r'; }
+    field() { cli info | sed -n "s/^$1://p"; }
+    setting() { cli config get "$1" | sed -n 2p; }
+    option=$(printf '%s\n' "$LOGTRIAGE_COMMAND" | sed -n '/^--requirepass$/{n;p;}')
+    file=$(printf '%s\n' "$LOGTRIAGE_COMMAND" | grep '\.conf$' | head -1)
+    for password in '' "$option" "$(printenv "$(printf %s "$option" | tr -d '${}')" 2> /dev/null)" "$REDIS_PASSWORD" "$VALKEY_PASSWORD" \
+      "$(sed -nE "s/^requirepass +[\"']?([^\"']*).*/\1/p" "$file" 2> /dev/null)" "$(cat "$REDIS_PASSWORD_FILE" 2> /dev/null)"; do
+      [ -z "$password" ] || export REDISCLI_AUTH="$password"
+      [ "$(cli ping)" != PONG ] || break
+    done
+    folder=$(setting dir)
+    [ -n "$folder" ] || refuse 'it does not say whether it saves its keys at a stop'
+    [ "$(field role) $(field connected_slaves) $(field cluster_enabled)" = 'master 0 0' ] || refuse 'it is a node of a cluster, or has replicas'
+    cli info keyspace | grep -q '^db' || { echo empty; exit; }
+    if [ "$(setting appendonly)" = yes ]; then
+      [ "$(field aof_last_write_status)" = ok ] || refuse 'it cannot write its keys to disk'
+    elif [ -n "$(setting save)" ]; then
+      cli bgsave > /dev/null
+      for second in $(seq 40); do [ "$(field rdb_bgsave_in_progress)" = 1 ] || break; sleep 1; done
+      [ "$(field rdb_last_bgsave_status)" = ok ] || refuse 'it cannot write its keys to disk'
+    else
+      case $(field maxmemory_policy) in allkeys*) echo empty; exit ;; esac
+      refuse 'it keeps its keys only in memory, so a stop would lose them'
+    fi
+    printf 'path\t%s\nanswered\n' "$folder"

@@ -272,6 +272,23 @@
 - name: files/data-words
   words: [upload, uploads, data, media, db, sqlite, sqlite3, key, keys, pem, secret, secrets]
 
+# DataParts: the mounts that a snapshot leaves out, by their path or by a word of their last name
+- name: snapshots/settings-paths
+  words: [/etc, /usr/local/etc, /docker-entrypoint-initdb.d, /run, /var/run, /dev, /proc, /sys]
+- name: snapshots/copy-words
+  words: [backup, backups, dump, dumps, archive, certs, ssl, tls, secrets, scripts]
+# These two are only for applications, whose other host folders are searched for SQLite files.
+- name: snapshots/rebuilt-words
+  words: [cache, caches, node_modules, venv, vendor, bundle, target, build, dist, next, nuxt, tmp, log, logs]
+- name: snapshots/data-words
+  words: [data, db, database, databases, sqlite, storage, upload, uploads, media]
+
+# SQLiteFiles
+- name: snapshots/sqlite-endings
+  words: [".db", ".db3", ".sqlite", ".sqlite3"]
+- name: snapshots/unsearched-folders
+  words: [".git", ".venv", venv, vendor, target, site-packages, ".mypy_cache", ".coverage", ".idea", ".vs", backup, backups]
+
 # CommandPurpose
 - name: command/task-words
   words: [migrate, migration, migrations, "db:migrate", seed, "db:seed", createsuperuser, initdb,

@@ -71,29 +71,13 @@ package struct ProjectSite: Sendable {
     program.run(arguments, environment: environment, seconds: seconds, limit: 16 << 20)
   }
 
-  /// Streams the output of `docker` into a private file; a failure leaves no file and is returned.
-  package func run(_ arguments: [String], savingOutputAs path: String) -> String? {
-    do {
-      let file = try NewFile(path: path, isPrivate: true)
-      var size = 0
-      try program.transfer(arguments, environment: environment, input: nil, joinsErrors: false) {
-        bytes in
-        try file.write(bytes)
-        size += bytes.count
-      }
-      guard size > 0 else { return "the command printed nothing" }
-      try file.finish()
-      return nil
-    } catch {
-      return (error as? DockerProgram.Failure)?.reason ?? (error as? SystemError)?.reason
-        ?? "\(error)"
-    }
-  }
-
   /// The standard output of `docker` alone; nil if it fails.
-  package func text(of arguments: [String], seconds: Double) -> String? {
+  package func text(of arguments: [String], variables: [String: String] = [:], seconds: Double)
+    -> String?
+  {
     let result = program.run(
-      arguments, environment: environment, seconds: seconds, joinsErrors: false)
+      arguments, environment: environment.merging(variables) { $1 }, seconds: seconds,
+      joinsErrors: false)
     return result.status == 0 ? String(decoding: result.output, as: UTF8.self) : nil
   }
 

@@ -9,6 +9,13 @@ package struct ContainerMount: Hashable, Sendable {
   package var destination: String
   package var isWritable: Bool
 
+  package init(
+    type: String, name: String? = nil, source: String, destination: String, isWritable: Bool
+  ) {
+    (self.type, self.name, self.source) = (type, name, source)
+    (self.destination, self.isWritable) = (destination, isWritable)
+  }
+
   /// The key that detects a shared mount: the volume's name, or else the host path.
   package var identity: String { name ?? source }
 

@@ -389,7 +389,7 @@ def exec_process() -> None:
 
 
 def container_files() -> None:
-    """A repair saves a log; `--undo` prints no command that loses a file; `--forget` leaves no copy."""
+    """A repair saves a log; `--undo` prints no command that loses a file; only `--delete-backups` deletes the log."""
     with Project("files", {"compose.yaml": counter()}) as project:
         await_fix(project)
         project.run("docker compose exec -T app sh -c 'echo paid-40 > /opt/sales.log'")
@@ -397,7 +397,8 @@ def container_files() -> None:
         project.run("docker compose exec -T app sh -c 'echo kept > /opt/record'")
         said = project.run("$LT fix --undo")
         assert said.count("DANGER") == 1 and "/opt/record" in said and "\n  docker" not in said, said
-        assert not project.run("$LT memory --forget > /dev/null && find ../logtriage -type f -size +0")
+        project.run("$LT memory --forget && grep -r paid-40 ../logtriage")
+        assert not project.run("$LT memory --forget --delete-backups > /dev/null && find ../logtriage -type f -size +0")
 
 
 if __name__ == "__main__":

@@ -151,6 +151,7 @@ def confirmed() -> None:
 
 DATABASE = """  db:
     image: logtriage-lab/postgres:15
+    volumes: [/var/lib/postgresql/data]
     command: sh -c 'PATH=$$(echo /usr/lib/postgresql/*/bin):$$PATH; initdb -A trust --no-sync;
       echo host all all all trust >> $$PGDATA/pg_hba.conf; exec postgres -h 0.0.0.0'
 """
@@ -164,10 +165,10 @@ def backup() -> None:
         (project.folder / "compose.yaml").write_text(COMPOSE + DATABASE)
         project.run(f"docker compose up -d db && {sql} 'create table orders as select 41 as cents'", timeout=120)
         said = project.run(f"{AGREE} {FIX} --patch ../answer0")
-        expect(said, "saved a backup of db", "postgres.orders is gone with its 1 row", "NOT REPAIRED", "TAKEN BACK")
+        expect(said, "taking a snapshot of db", "postgres.orders is gone with its 1 row", "NOT REPAIRED", "TAKEN BACK")
         project.run(f"! {sql} 'table orders'")
-        assert not project.run("find .. -name '*.sql' ! -perm 600")
-        project.run(re.findall(r"^  (sh .*\S)", said.partition("next:")[2], re.MULTILINE)[0])
+        assert not project.run("find .. -name '*.tar' ! -perm 600")
+        project.run(re.findall(r"To restore db from its backup: (sh .*\S)", said)[0])
         assert project.run(f"{sql} 'table orders'").strip() == "41"
 
 

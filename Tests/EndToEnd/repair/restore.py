@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Checks on real database servers that a restore brings the data back, and that a failed one loses nothing.
+"""Checks on real servers that a snapshot comes back exactly, and that a failed or killed restore loses nothing.
 
 usage: Tests/EndToEnd/repair/restore.py LOGTRIAGE [CASE...]
 
-MYSQL_IMAGE names an image of MySQL for the cases of MariaDB; it needs the server's programs in its PATH.
+The image of MongoDB is made from conda-forge's package, with micromamba.
 """
 
 import contextlib
@@ -12,8 +12,12 @@ import os
 import pathlib
 import re
 import shlex
+import shutil
+import signal
+import subprocess
 import sys
-from collections.abc import Iterator
+import tempfile
+from collections.abc import Iterator, Mapping
 
 from harness import (
     BASE,
@@ -22,17 +26,20 @@ from harness import (
     make_debian_image,
     require_images,
     run_cases,
+    shell,
     until,
 )
 
-MARIADB = os.environ.get("MYSQL_IMAGE", "logtriage-lab/mariadb:10")
-APP = f"""services:
+MARIADB = "logtriage-lab/mariadb:10"
+MONGO = "logtriage-lab/mongo:1"
+FIX = "$LT fix --apply --yes --patch ../fix.diff"
+APP = f"""volumes: {{data: null, wal: null}}
+services:
   api:
     image: {BASE}
     init: true
     command: python3 -u /app/server.py
-    volumes: [./src:/app:ro]
-    depends_on: [db]
+    volumes: [./src:/app]
 """
 CRASHES = "import http.server\nPORT = port()\nhttp.server.HTTPServer(('', PORT), None).serve_forever()\n"
 PATCH = "--- a/src/server.py\n+++ b/src/server.py\n@@ -2 +2 @@\n-PORT = port()\n+PORT = 8000\n"
@@ -40,179 +47,284 @@ PATCH = "--- a/src/server.py\n+++ b/src/server.py\n@@ -2 +2 @@\n-PORT = port()\n
 
 @dataclasses.dataclass(frozen=True)
 class Server:
-    image: str
-    start: str
+    settings: str
     client: str
+    ping: str
+    start: str = ""
 
 
 POSTGRES = Server(
-    "logtriage-lab/postgres:15",
-    "PATH=$(echo /usr/lib/postgresql/*/bin):$PATH\n"
-    "initdb -A scram-sha-256 --pwfile /password --no-sync -E UTF8 && exec postgres -h 0.0.0.0 -c fsync=off",
+    """image: logtriage-lab/postgres:15, user: root, command: sh /start.sh, environment: {POSTGRES_PASSWORD: walnut},
+    volumes: [./start.sh:/start.sh:ro, "data:/var/lib/postgresql/data", "./wal:/wal"]""",
     "env PGPASSWORD=walnut psql -h 127.0.0.1 -U postgres -XAtq -v ON_ERROR_STOP=1",
+    "select 1;",
+    'PATH=$(echo /usr/lib/postgresql/*/bin):$PATH; chown postgres /wal; echo walnut > /tmp/password; as="setpriv --reuid postgres"\n'
+    '[ -e "$PGDATA/PG_VERSION" ] || $as initdb -A scram-sha-256 --pwfile /tmp/password --no-sync -E UTF8 --waldir /wal\n'
+    "exec $as postgres -h 0.0.0.0",
 )
 MYSQL = Server(
-    MARIADB,
-    "mkdir -p /run/mysqld; echo \"alter user root@localhost identified by 'walnut';\" > /tmp/init.sql\n"
-    "if command -v mariadbd; then mariadb-install-db --datadir=/data --skip-test-db --auth-root-authentication-method=normal\n"
-    "else mysqld --initialize-insecure --datadir=/data --user=root; fi\n"
-    "exec mysqld --user=root --datadir=/data --bind-address=0.0.0.0 --init-file=/tmp/init.sql --log-bin=log --server-id=1",
+    f"""image: {MARIADB}, command: sh /start.sh, environment: {{MYSQL_ROOT_PASSWORD: walnut}},
+    volumes: [./start.sh:/start.sh:ro, "data:/data"]""",
     "env MYSQL_PWD=walnut mysql -uroot -NB",
+    "select 1;",
+    "mkdir -p /run/mysqld; echo \"alter user root@localhost identified by 'walnut';\" > /tmp/init.sql\n"
+    "[ -d /data/mysql ] || mariadb-install-db --datadir=/data --skip-test-db --auth-root-authentication-method=normal\n"
+    "exec mariadbd --user=root --datadir=/data --bind-address=0.0.0.0 --init-file=/tmp/init.sql",
+)
+REDIS = Server(
+    "image: logtriage-lab/redis:7, command: redis-server --requirepass walnut, volumes: [/data]",
+    "env REDISCLI_AUTH=walnut redis-cli -e",
+    "ping",
+)
+MONGODB = Server(
+    f'image: {MONGO}, command: mongod --bind_ip_all --dbpath /data/db, volumes: ["data:/data/db"]',
+    "python -c \"import pymongo, sys; shop = pymongo.MongoClient().shop; exec(sys.stdin.read())\"",
+    "shop.command('ping')",
 )
 
 
 @dataclasses.dataclass
-class Backup:
-    """A project after a patch, and what `fix` has said about its backup."""
+class Stack:
+    """A project whose application crashes, with a patch for it."""
 
     project: Project
     server: Server
     said: str = ""
 
-    def sql(self, text: str, timeout: float = 0) -> str:
+    def ask(self, text: str, timeout: float = 0) -> str:
         command = f"printf '%s\\n' {shlex.quote(text)} | docker compose exec -T db {self.server.client}"
         return self.project.run(command, timeout=timeout).strip()
 
-    def restore(self, status: int = 0) -> str:
-        return self.project.run(re.findall(r"from its backup: (sh .*)", self.said)[0], status=status)
+    def fix(self, *parts: str, status: int = 0, command: str = FIX) -> None:
+        self.said = self.project.run(command, status=status)
+        assert all(part in " ".join(self.said.split()) for part in parts) and "walnut" not in self.said, self.said
 
-    @contextlib.contextmanager
-    def spoiled(self, old: str, new: str) -> Iterator[None]:
-        dump = pathlib.Path(re.findall(r"saved a backup of db as (.*)", self.said)[0])
-        whole = dump.read_bytes()
-        assert old.encode() in whole
-        dump.write_bytes(whole.replace(old.encode(), new.encode()))
-        yield
-        dump.write_bytes(whole)
+    def refuses(self, reason: str, command: str = FIX) -> None:
+        self.fix(reason, "--no-backup", status=1, command=command)
+        assert (self.project.folder / "src/server.py").read_text() == CRASHES and "To restore" not in self.said
+
+    @property
+    def script(self) -> pathlib.Path:
+        return pathlib.Path(re.findall(r"To restore \w+ from its backup: sh (.*)", self.said)[0])
+
+    def restore(self, status: int = 0) -> str:
+        return self.project.run(f"sh {self.script}", status=status)
+
+    def engine_that(self, action: str, at: str) -> Mapping[str, str]:
+        """The environment with an engine that does something else at the first call that matches a pattern."""
+        folder = pathlib.Path(tempfile.mkdtemp(dir=self.project.root))
+        (folder / "docker").write_text(
+            f'#!/bin/sh\ncase "$*" in {at}) ! mkdir {folder}/done 2> /dev/null || {{ {action}; }} ;; esac\n'
+            f'exec {shutil.which("docker")} "$@"\n'
+        )
+        (folder / "docker").chmod(0o755)
+        return self.project.environment | {"PATH": f"{folder}:{os.environ['PATH']}"}
+
+    def disturbed(self, command: str, action: str, at: str) -> subprocess.CompletedProcess[str]:
+        environment = self.engine_that(action, at)
+        return shell(command, cwd=self.project.folder, env=environment, stderr=subprocess.STDOUT, start_new_session=True)
+
+    def state(self) -> str:
+        return self.project.run("docker compose ps -a --format '{{.State}}' db").strip()
 
 
 @contextlib.contextmanager
-def backed_up(name: str, server: Server, variables: str, content: str) -> Iterator[Backup]:
-    if server is MYSQL and not make_debian_image(MARIADB, "mariadb-server"):
-        raise Skip("the image of MariaDB needs root and debootstrap")
-    database = f"""  db:
-    image: {server.image}
-    command: sh /start.sh
-    environment: {{{variables}}}
-    volumes: [./start.sh:/start.sh:ro, ./password:/password:ro]
-"""
-    files = {"compose.yaml": APP + database, "start.sh": server.start, "password": "walnut\n", "src/server.py": CRASHES}
-    with Project(name, files | {"../fix.diff": PATCH}) as project:
-        backup = Backup(project, server)
-        project.run("docker compose up -d")
-        backup.sql("select 1;", timeout=180)
-        backup.sql(content)
-        until(lambda: project.run("$LT || true").startswith("FAULTY"), "the stack does not fail")
-        backup.said = project.run("$LT fix --apply --yes --patch ../fix.diff")
-        assert "walnut" not in backup.said and "has fewer rows than before" in backup.said, backup.said
-        yield backup
+def broken(name: str, server: Server | None, content: str = "", app: str = APP) -> Iterator[Stack]:
+    compose = app + (f"  db: {{{server.settings}}}\n" if server else "")
+    files = {"compose.yaml": compose, "start.sh": server.start if server else "", "src/server.py": CRASHES, "../fix.diff": PATCH}
+    with Project(name, files) as project:
+        stack = Stack(project, server or REDIS)
+        try:
+            project.run("docker compose up -d")
+            if server:
+                stack.ask(server.ping, timeout=180)
+                stack.ask(content)
+            until(lambda: project.run("$LT || true").startswith("FAULTY"), "the stack does not fail")
+            yield stack
+        finally:
+            project.run(f"docker compose down -v -t 1; docker run --rm -v .:/project {BASE} rm -rf /project/wal /project/src")
 
 
-SHOP = r"""
-create role clerk login password 'pear'; create role "night shift"; grant clerk to "night shift";
-create database shop owner clerk; alter database shop set work_mem = '7MB';
-create database "it's = ödd";
-\connect shop
-create extension unaccent;
-create function plain(text) returns text immutable language sql as 'select unaccent($1)';
-set role clerk;
-create table buyers (id int primary key); insert into buyers values (1);
-create table orders (buyer int references buyers, item text, key text generated always as (plain(item)) stored);
-insert into orders values (1, 'crème'), (1, 'kale');
-"""
+ORDERS = "create table orders as select g id, md5(g::text) item from generate_series(1, 20000) g;"
+SUM = "select count(*), md5(string_agg(item, '' order by id)) from orders;"
+UNPACKING = "cp\\ --archive*"
 
 
 def postgres() -> None:
-    """The owner was renamed, sessions are open, and a generated column needs the search path."""
-    with backed_up("postgres", POSTGRES, "POSTGRES_PASSWORD_FILE: /password", SHOP) as backup:
-        backup.sql("alter role clerk rename to teller;\n\\connect shop\ndelete from orders; insert into orders values (1, 'new');")
-        for name in ["postgres", "shop"]:
-            backup.project.run(f"docker compose exec -d db {POSTGRES.client} -d {name} -c 'select pg_sleep(600)'")
-        state = "select datname from pg_database order by 1; select rolname from pg_roles order by 1;\n\\connect shop\ntable orders;"
-        present = backup.sql(state)
-        for old, new in [("COPY public.orders", "COPY public.missing"), ("-- end of the dump", "")]:
-            with backup.spoiled(old, new):
-                backup.restore(status=1)
-            assert backup.sql(state) == present
-
-        said = backup.restore()
-        assert "Created the missing role clerk" in said, said
-        assert backup.sql("\\connect shop\nselect key from orders order by 1; show work_mem;").split() == ["creme", "kale", "7MB"]
-        assert backup.sql("\\connect shop\nselect count(*) from pg_constraint where contype = 'f';") == "1"
-        assert backup.sql("select pg_has_role('night shift', 'clerk', 'member');") == "t"
-        backup.project.run("docker compose exec -T -e PGPASSWORD=pear db psql -h 127.0.0.1 -U clerk shop -c 'table orders'")
-        former = backup.sql("select datname from pg_database where datname like 'before_restore%shop';")
-        assert backup.sql(f"\\connect {former}\nselect item from orders;") == "new"
+    """The data and the write-ahead log are on two mounts; the restore can be undone, and a damaged archive is refused."""
+    with broken("postgres", POSTGRES, ORDERS) as stack:
+        saved = stack.ask(SUM)
+        stack.fix("pauses it for up to", "has fewer rows than before")
+        stack.ask("delete from orders where id > 5; insert into orders values (0, 'new');")
+        present = stack.ask(SUM)
+        archive = stack.script.parent / "1.tar"
+        assert archive.stat().st_mode & 0o077 == 0
+        size = archive.stat().st_size
+        os.truncate(archive, size + 1)
+        assert "damaged. Nothing was changed" in stack.restore(status=1) and stack.ask(SUM) == present
+        os.truncate(archive, size)
+        said = stack.restore()
+        assert stack.ask(SUM) == saved and "checksum" not in said, said
+        stack.project.run(re.findall(r"(?m)^  (sh .*)", said)[0])
+        assert stack.ask(SUM) == present
 
 
-def postgres_dropped() -> None:
-    """A database that is gone comes back, and a password that was changed since stays."""
-    with backed_up("dropped", POSTGRES, "POSTGRESQL_USERNAME: clerk, POSTGRESQL_POSTGRES_PASSWORD: walnut", SHOP) as backup:
-        backup.sql("drop database shop; alter role clerk password 'plum';")
-        with backup.spoiled("COPY public.orders", "COPY public.missing"):
-            backup.restore(status=1)
-        assert not backup.sql("select 1 from pg_database where datname ~ 'shop|before';")
-        backup.restore()
-        backup.project.run("docker compose exec -T -e PGPASSWORD=plum db psql -h 127.0.0.1 -U clerk shop -c 'table orders'")
+def unlogged_table() -> None:
+    """Recovery would empty the table, so the server is stopped."""
+    with broken("unlogged", POSTGRES, ORDERS.replace("create", "create unlogged")) as stack:
+        saved = stack.ask(SUM)
+        stack.fix("stops it for up to")
+        stack.ask("drop table orders;")
+        stack.restore()
+        assert stack.ask(SUM) == saved
 
 
-def postgres_ordinary_user() -> None:
-    content = "create role clerk login password 'pear'; create database shop owner clerk;"
-    with backed_up("user", POSTGRES, "POSTGRESQL_USERNAME: clerk, POSTGRESQL_PASSWORD: pear", content) as backup:
-        assert "clerk is no superuser" in backup.said and "a backup of" not in backup.said, backup.said
-        assert "restore.sh" not in backup.said
+def interruptions() -> None:
+    """A failure puts the present data back, Ctrl-C ends at a whole state, and a killed restore continues."""
+    with broken("signals", POSTGRES, ORDERS) as stack:
+        saved = stack.ask(SUM)
+        stack.fix()
+        stack.ask("insert into orders values (0, 'new');")
+        present, restore = stack.ask(SUM), f"sh {stack.script}"
+        for action, at, ending in [("exit 1", UNPACKING, "as it was before"), ("kill -INT 0", "cp\\ logtriage*", "Interrupted")]:
+            said = stack.disturbed(restore, action, at).stdout
+            assert ending in said and stack.ask(SUM, timeout=60) == present, said
+
+        copies = len(list(stack.script.parent.glob("before-restore-*")))
+        assert stack.disturbed(restore, "kill -KILL 0", UNPACKING).returncode == -signal.SIGKILL
+        assert "until its interrupted restore" in stack.project.run("$LT memory --forget --delete-backups")
+        said = stack.disturbed(restore, "kill -INT 0", UNPACKING).stdout
+        assert "Continuing" in said and "Restored" in said and stack.ask(SUM) == saved, said
+        undo = re.findall(r"(?m)^  (sh .*)", said)
+        assert len(undo) == copies + 1, said
+        stack.project.run(undo[-1])
+        assert stack.ask(SUM) == present
+        assert not shell(f"docker ps -aq --filter name=logtriage-snapshot-{stack.script.parent.name[-8:]}").stdout
 
 
-STORE = """
-create database shop; use shop;
-create user clerk@localhost identified by 'walnut'; grant all on shop.* to clerk@localhost;
-create table buyers (id int primary key, orders int); insert into buyers values (1, 0);
-create table orders (buyer int, item blob, foreign key (buyer) references buyers (id));
-create trigger counting after insert on orders for each row update buyers set orders = orders + 1;
-insert into orders values (1, x'00ff0d0a'), (1, 'kale');
-"""
-EXTRAS = """
-create table prices (cents int); create view cheap as select cents from prices;
-create procedure nothing() select 1;
-create event nightly on schedule every 1 day starts '2037-01-01' do delete from prices;
-"""
+def killed_snapshot() -> None:
+    """The server runs again after Ctrl-C and after a kill, and nothing is edited."""
+    with broken("killed", POSTGRES, ORDERS) as stack:
+        for action in ["kill -INT 0", "kill -KILL 0"]:
+            said = stack.disturbed(FIX, action, "cp\\ logtriage-snapshot*").stdout
+            until(lambda: stack.state() == "running", "the server stays paused", seconds=30)
+            assert "taking a snapshot" in said and (stack.project.folder / "src/server.py").read_text() == CRASHES, said
+        stack.refuses("its snapshot failed", f"trap '' XFSZ; ulimit -f 2000; {FIX}")
+        assert stack.state() == "running" and "restore.sh" not in stack.project.run("$LT memory")
+
+
+def other_image() -> None:
+    """The restore returns to the image of the snapshot, also when the containers and volumes are gone."""
+    with broken("image", POSTGRES, ORDERS) as stack:
+        saved, image = stack.ask(SUM), "docker inspect -f '{{.Image}}' $(docker compose ps -q db)"
+        stack.fix()
+        before, tag = stack.project.run(image), f"logtriage-kept:{stack.project.name}-next"
+        stack.project.run(f"printf 'FROM logtriage-lab/postgres:15\\nENV NEXT=1' | DOCKER_BUILDKIT=0 docker build -q -t {tag} -")
+        stack.project.run(f"sed -i 's|logtriage-lab/postgres:15|{tag}|' compose.yaml && docker compose up -d")
+        stack.project.run("docker compose exec -T db sh -c 'echo only-here > /opt/note'")
+        stack.restore()
+        assert stack.ask(SUM) == saved and stack.project.run(image) == before
+        stack.project.run(f"grep -rq only-here {stack.script.parent} && docker compose down -v -t 1")
+        stack.restore()
+        assert stack.ask(SUM) == saved and stack.project.run(image) == before
+
+
+def replicas() -> None:
+    with broken("replicas", POSTGRES, "select pg_create_physical_replication_slot('standby');") as stack:
+        stack.refuses("it has replicas")
+        stack.fix("REPAIRED", command=f"{FIX} --no-backup")
+        assert "To restore" not in stack.said
 
 
 def mariadb() -> None:
-    """An account and the table of a view were dropped; a restore fails in its trial, and one after it."""
-    with backed_up("mariadb", MYSQL, "MYSQL_ROOT_PASSWORD_FILE: /password", STORE + EXTRAS) as backup:
-        backup.sql("use shop; delete from orders; insert into orders values (1, 'new'); drop table prices;")
-        state = "show databases; use shop; select * from orders; select * from buyers; select trigger_name from information_schema.triggers;"
-        present = backup.sql(state)
-        for old, new, ending in [
-            ("INSERT INTO `orders`", "INSERT INTO `missing`", "cannot load this dump"),
-            ("-- triggers and events", "-- triggers and events\nwrong;", "as they were before"),
-        ]:
-            with backup.spoiled(old, new):
-                assert ending in backup.restore(status=1)
-            assert backup.sql(state) == present
-
-        backup.sql("drop user clerk@localhost;")
-        said = backup.restore()
-        assert "Created the missing account" in said and "root" not in said.partition("Created")[2].split("\n")[0], said
-        assert backup.sql("select hex(item) from shop.orders order by 1; select orders from shop.buyers;").split() == [
-            "00FF0D0A", "6B616C65", "2"]
-        assert backup.sql("use shop; call nothing(); select * from cheap; select event_name from information_schema.events;").split() == [
-            "1", "nightly"]
-        backup.project.run("docker compose exec -T -e MYSQL_PWD=walnut db mysql -uclerk shop -e \"insert into orders values (1, 'a')\"")
-        assert backup.sql("select orders from shop.buyers;") == "3"
-        assert b"new".hex().upper() in pathlib.Path(re.findall(r"still in (.*)\.", said)[0]).read_text()
+    """Values of FLOAT and the history of rows come back, which a dump would change."""
+    if not make_debian_image(MARIADB, "mariadb-server"):
+        raise Skip("the image of MariaDB needs root and debootstrap")
+    content = """create database shop; create table shop.prices (value float) with system versioning;
+        insert into shop.prices values (1); update shop.prices set value = 2; update shop.prices set value = 1234567;"""
+    with broken("mariadb", MYSQL, content) as stack:
+        stack.fix("pauses it", "has fewer rows than before")
+        stack.ask("drop database shop;")
+        stack.restore()
+        assert stack.ask("select value + 0e0 from shop.prices for system_time all order by 1;").split() == ["1", "2", "1234567"]
 
 
-def mariadb_ordinary_user() -> None:
-    variables = "MYSQL_RANDOM_ROOT_PASSWORD: 'yes', MYSQL_USER: clerk, MYSQL_PASSWORD_FILE: /password"
-    with backed_up("clerk", MYSQL, variables, STORE) as backup:
-        assert "clerk is no administrator" in backup.said and "restore.sh" not in backup.said, backup.said
-        assert "Access denied" not in backup.project.run("docker compose logs db")
+def redis() -> None:
+    """Keys that were only in memory are in the snapshot; a server that saves nothing is not stopped."""
+    with broken("redis", REDIS, "set cart 41\nrpush jobs a b c") as stack:
+        stack.ask('config set save ""')
+        stack.refuses("only in memory")
+        stack.ask('config set save "3600 1"\nset cart 42')
+        stack.fix("stops it")
+        stack.ask("flushall\nset later 1")
+        stack.restore()
+        assert stack.ask("get cart\nlrange jobs 0 -1\ndbsize").split() == ["42", "a", "b", "c", "2"]
+
+
+def make_mongo_image() -> None:
+    if shell(f"docker image inspect {MONGO}").returncode == 0:
+        return
+    with tempfile.TemporaryDirectory() as folder:
+        if shell("micromamba create -q -y -p ./mongo -c conda-forge mongodb pymongo", cwd=folder).returncode:
+            raise Skip("the image of MongoDB needs micromamba")
+        lines = f"FROM {BASE}\nCOPY mongo /opt/mongo\nENV PATH=/opt/mongo/bin:/usr/bin:/bin"
+        pathlib.Path(folder, "Dockerfile").write_text(lines)
+        built = shell(f"DOCKER_BUILDKIT=0 docker build -q -t {MONGO} .", cwd=folder)
+        assert not built.returncode, built.stderr
+
+
+def mongodb() -> None:
+    make_mongo_image()
+    with broken("mongo", MONGODB, "shop.orders.insert_many({'n': n / 7} for n in range(5000))") as stack:
+        digest = "print(shop.command('dbHash')['collections'])"
+        saved = stack.ask(digest)
+        stack.fix("stops it")
+        stack.ask("shop.orders.delete_many({'n': {'$gt': 3}}); shop.later.insert_one({})")
+        stack.restore()
+        assert "orders" in saved and stack.ask(digest) == saved
+
+
+def sqlite() -> None:
+    """The database beside the source code comes back with its write-ahead log, and the patched code stays."""
+    with broken("sqlite", None) as stack:
+
+        def query(text: str) -> str:
+            script = f"import os, sqlite3; db = sqlite3.connect('/app/shop', isolation_level=None); {text}; os._exit(0)"
+            return stack.project.run(f"docker run --rm -v ./src:/app {BASE} python3 -uc {shlex.quote(script)}").strip()
+
+        query("db.executescript('pragma journal_mode = wal; create table orders (id); insert into orders values (41)')")
+        stack.project.run(f"docker run --rm -v ./src:/app {BASE} test -s /app/shop-wal")
+        stack.fix("A snapshot of api")
+        query("db.executescript('drop table orders; pragma journal_mode = delete')")
+        stack.restore()
+        assert query("print(db.execute('select * from orders').fetchall())") == "[(41,)]"
+        assert "8000" in (stack.project.folder / "src/server.py").read_text()
+
+
+def no_shell() -> None:
+    """A server whose image has no shell is restored with another image of the project."""
+    with tempfile.TemporaryDirectory() as folder:
+        image = f"logtriage-kept:logtriage{os.getpid()}-shell-bare"
+        lines = f"FROM {BASE}\nRUN rm /bin/sh\nENV REDIS_DOWNLOAD_SHA=1\nWORKDIR /data"
+        pathlib.Path(folder, "Dockerfile").write_text(lines)
+        assert not shell(f"DOCKER_BUILDKIT=0 docker build -q -t {image} .", cwd=folder).returncode
+    server = Server(f'image: "{image}", command: redis-server --appendonly yes, volumes: ["data:/data"]', "redis-cli -e", "ping")
+    with broken("shell", server, "set cart 41") as stack:
+        stack.fix("stops it")
+        stack.ask("flushall", timeout=30)
+        stack.restore()
+        assert stack.ask("get cart", timeout=30) == "41"
+
+
+def in_memory() -> None:
+    server = dataclasses.replace(REDIS, settings=REDIS.settings.replace("volumes: [/data]", 'tmpfs: ["/data:mode=777"]'))
+    with broken("tmpfs", server, "set cart 41") as stack:
+        stack.refuses("on a tmpfs")
+        assert stack.ask("get cart") == "41"
 
 
 if __name__ == "__main__":
     require_images()
-    make_debian_image(MARIADB, "mariadb-server")
-    CASES = [postgres, mariadb, postgres_dropped, postgres_ordinary_user, mariadb_ordinary_user]
+    CASES = [postgres, unlogged_table, interruptions, killed_snapshot, other_image, replicas]
+    CASES += [mariadb, redis, mongodb, sqlite, no_shell, in_memory]
     sys.exit(run_cases({case.__name__: case for case in CASES}, sys.argv[2:], at_once=2))

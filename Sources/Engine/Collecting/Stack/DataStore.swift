@@ -5,60 +5,58 @@ package import Docker
 import StackModel
 import YAML
 
-/// A container that stores data, with the calls of the engine that back it up.
+/// A known server that stores data, with the calls of the engine that `backups.yaml` has for it.
 package struct DataStore {
-  /// The calls and the script of a backup that logtriage makes itself; `backups.yaml` describes each.
-  package struct Procedure {
-    package let survey: [String]
-    package let dump: [String]
-    package let accounts: [String]
-    package let count: [String]
-    package let client: [String]
-    package let restore: String
-  }
-
   package let service: String
-  package let container: String
+  package let kind: String
+  /// Whether any code of the stack may use it.
   package let isDatabase: Bool
-  package let backupEnding: String
-  /// The short call with which a user makes a backup; nil if none is known.
+  /// Where its image and settings say that it keeps its data.
+  package let dataPath: String?
+  package let survey: [String]?
+  /// Finds out whether a stop would kill the server.
+  package let stopSurvey: [String]?
+  package let count: [String]?
   package let manualDump: [String]?
-  /// Nil unless logtriage knows how to restore such a store.
-  package let procedure: Procedure?
+  package let readyScript: String?
+  /// The environment that these calls need; unlike an argument, it shows in no list of processes.
+  package let variables: [String: String]
 
   /// The time after which no further table is counted, and the most that one table may take.
   package static let countingSeconds: Int = 10
 
   private static let rows = BuiltInPatterns.table("backups")
+  private static let commandVariable = "LOGTRIAGE_COMMAND"
 
   /// Nil for a container that is not known to store data.
   package init?(_ container: ContainerInspection) {
-    let product = Product(image: container.image, atLeast: .repackaged)
+    let product = Product(image: container.ownImage, atLeast: .repackaged)
     let row = Self.rows.first { row in
       let variables = row["variables"]?.texts ?? []
       return row["kind"]?.text == product?.kind
         || variables.contains { name in container.variable(name) != nil }
     }
-    guard row != nil || product?.dataPath != nil, !container.isOneOff else { return nil }
-    func call(_ key: String, options: [String] = [], settings: String? = nil) -> [String]? {
+    guard let kind = row?["kind"]?.text ?? product?.kind, !container.isOneOff,
+      product?.isStateless != true
+    else { return nil }
+    func call(_ key: String, of row: YAMLNode?, options: [String] = [], settings: String? = nil)
+      -> [String]?
+    {
       guard let script = row?[key]?.text else { return nil }
       let whole = [settings, row?["login"]?.text, script].compactMap(\.self).joined(separator: " ")
       return ["exec"] + options + [container.name, "sh", "-c", whole]
     }
-    service = container.service
-    self.container = container.name
+    (service, self.kind) = (container.service, kind)
     isDatabase = row != nil || product?.isDatabase == true
-    backupEnding = row?["extension"]?.text ?? "backup"
-    manualDump = call("manual")
-    if let survey = call("survey"), let dump = call("dump"), let accounts = call("accounts"),
-      let count = call("count", settings: "seconds=\(Self.countingSeconds);"),
-      let client = call("client", options: ["-i"]), let restore = row?["restore"]?.text
-    {
-      procedure = Procedure(
-        survey: survey, dump: dump, accounts: accounts, count: count, client: client,
-        restore: restore)
-    } else {
-      procedure = nil
+    dataPath = DataLocation(nil, container)?.path
+    survey = call("survey", of: row, options: ["-e", Self.commandVariable])
+    stopSurvey = call("survey", of: Self.rows.first { row in row["kind"]?.text == "any" })
+    count = call("count", of: row, settings: "seconds=\(Self.countingSeconds);")
+    manualDump = call("manual", of: row)
+    readyScript = row?["ready"]?.text
+    let words = (container.entrypoint + container.command).flatMap { word in
+      word.contains("--") ? ShellWords.split(word) : [word]
     }
+    variables = [Self.commandVariable: words.joined(separator: "\n")]
   }
 }

@@ -6,7 +6,7 @@ import Findings
 import Remedies
 import StackModel
 
-/// What happens between the confirmation and the first edit: dependencies start, and data is saved.
+/// What happens between the confirmation and the first edit: data is saved, and dependencies start.
 ///
 /// A development server loads a mounted file as soon as it is written, so neither can come later.
 extension RepairEngine {
@@ -16,14 +16,12 @@ extension RepairEngine {
   /// Returns the remedy without the step that has been carried out.
   func prepare(_ planned: Remedy) throws(FixFailure) -> Remedy {
     var remedy = planned
-    let backups = chooseBackups(before: planned)
+    try takeSnapshots(before: planned)
+    guard !site.isInterrupted else { return remedy }
     if let index = remedy.dependencyStep { try start(remedy.steps.remove(at: index).operations) }
-    for (store, isRequested) in backups where !site.isInterrupted {
-      try backUp(store, isRequested: isRequested, usedBy: remedy.operations.map(\.service.service))
-    }
     // Outside code that an earlier attempt has left in place may run only now.
     if (tried + [planned]).contains(where: mayChangeData) {
-      countedStores = countRows(in: stores(reachedBy: planned))
+      countedStores = countRows(before: planned)
     }
     return remedy
   }

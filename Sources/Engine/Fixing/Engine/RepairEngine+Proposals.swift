@@ -33,7 +33,9 @@ extension RepairEngine {
   func noteProposedCommands() {
     guard let commands = proposer?.commandsInsteadOfEdit else { return }
     for store in diagnosis.stores() {
-      guard let backup = backupCommand(of: store) else { continue }
+      guard let backup = store.manualDump.flatMap({ dumpCommand($0, of: store.service) }) else {
+        continue
+      }
       result.nextSteps.append(
         ("Before a command changes data in \(store.service), make a backup:", [backup]))
     }

@@ -45,8 +45,12 @@ package final class RepairEngine {
   private(set) var tried: [Remedy] = []
   /// The remedies that were rolled back before another author was asked.
   var withdrawn: [Remedy] = []
-  /// The databases of which this run has saved a dump.
-  var backedUp: Set<String> = []
+  /// The snapshots that the next attempt needs.
+  var snapshotPlans: [SnapshotPlan] = []
+  /// The services whose snapshot this run has taken, or the user has waived.
+  var settledSnapshots: Set<String> = []
+  /// Whether the user has given `--no-backup`.
+  package var waivesSnapshots: Bool = false
   /// The databases before the present attempt, until they are compared.
   var countedStores: [CountedStore] = []
   /// What the last comparison of rows has covered, and a loss that nobody has accepted.
@@ -302,7 +306,7 @@ package final class RepairEngine {
         "",
         redacted("The diff only catches errors in \(path), and leaves the failing code as it is."))
     }
-    warnAboutData(before: trial)
+    planSnapshots(before: trial)
   }
 
   /// Whether the user has accepted all obstacles; the others are shown.

@@ -48,7 +48,7 @@ package struct RepairResult: Sendable {
   package var undoCommand: String?
   /// Further sentences about edits and data that remain.
   package var notes: [String] = []
-  /// The command that restores each database of which a backup was made.
+  /// The command that restores each service of which a snapshot was taken.
   package var restores: [(service: String, command: String)] = []
   /// Whether tables have lost rows, and nobody has accepted that.
   package var hasLostRows: Bool = false

@@ -25,10 +25,9 @@ package protocol RepairSite {
   func run(_ call: [String]) -> String?
   /// The last lines of the last call that failed, such as a compiler's errors.
   var outputOfLastFailure: String { get }
-  /// Makes one call that writes its output to a private file, and returns the message of its failure.
-  func run(_ call: [String], savingOutputAs path: String) -> String?
-  /// The standard output of one call; nil if it fails or takes longer.
-  func output(of call: [String], seconds: Double) -> String?
+  /// The standard output of one call with further variables; nil if it fails or takes longer.
+  func output(of call: [String], variables: [String: String], seconds: Double) -> String?
+  func take(_ snapshot: Snapshot) -> SnapshotStore.Result
   func run(cluster call: ClusterCall) -> OperationResult
   /// A call of the engine as shell text.
   func line(_ call: [String]) -> String

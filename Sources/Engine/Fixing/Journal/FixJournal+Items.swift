@@ -20,7 +20,8 @@ extension FixJournal {
       item.retention = record.map(isUnfinished) == true ? Self.untilFinished : .onlyCopy
       return item
     }
-    return finished + unfinished + saved + ProofStore.items(environment)
+    return finished + unfinished + saved + SnapshotStore(environment).items
+      + ProofStore.items(environment)
   }
 
   private static var untilFinished: StateItem.Retention {

@@ -9,10 +9,17 @@ enum MemoryCommand: Command {
     "memory", operands: .paths("PROJECT", 0...1), options: optionSyntax)
 
   private static let optionSyntax: [OptionSyntax] = [
-    OptionSyntax(name: "--forget", summary: "delete all but an unfinished repair and known damage")
+    OptionSyntax(
+      name: "--forget", summary: "delete what was saved; asks before it deletes a backup"),
+    OptionSyntax(
+      name: "--delete-backups",
+      summary: "with --forget: also delete snapshots, dumps and rescued files without asking"),
   ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
+    guard words.has("--forget") || !words.has("--delete-backups") else {
+      return usageError("--delete-backups needs --forget")
+    }
     let (environment, wanted) = (commandContext.environment, words.operands.first)
     let all = StateFolder.items(environment, repairs: FixJournal(environment).items)
     var lines: [String] = []
@@ -21,10 +28,11 @@ enum MemoryCommand: Command {
         lines += [item.title] + item.details.map { "  " + $0 }
       } else if case .kept(let end) = item.retention {
         lines.append("kept \(item.title), until \(end)")
-      } else if case .onlyCopy = item.retention, commandContext.canAsk,
-        !FixSession.confirms("Delete \(item.title) (\(item.details.listed(max: 3)))?")
+      } else if case .onlyCopy = item.retention, !words.has("--delete-backups"),
+        !(commandContext.canAsk && confirmsDeletion(of: item))
       {
-        lines.append("kept " + item.title)
+        let wayOn = commandContext.canAsk ? "" : "; --delete-backups deletes such copies too"
+        lines.append("kept " + item.title + wayOn)
       } else if let path = item.delete() {
         return ExitStatus.incomplete.error("\(path) cannot be deleted; check its owner")
       } else {
@@ -37,6 +45,11 @@ enum MemoryCommand: Command {
       lines += ["Kept for all projects together:"] + shared.map { "  " + $0.title }
     }
     return (SanitizedText.lines(lines.map { $0 + "\n" }.joined()), "", 0)
+  }
+
+  private static func confirmsDeletion(of item: StateItem) -> Bool {
+    let lines = ["There may be no other copy of \(item.title):"] + item.details.map { "  " + $0 }
+    return FixSession.confirms(lines.joined(separator: "\n") + "\nDelete this copy?")
   }
 
   /// The items of a name or folder, and those that know only the other of the two.

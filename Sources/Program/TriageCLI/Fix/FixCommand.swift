@@ -32,6 +32,8 @@ struct FixCommand: Command {
       OptionSyntax(
         name: "--discard-unsaved",
         summary: "continue even if the service loses data outside of volumes"),
+      OptionSyntax(
+        name: "--no-backup", summary: "run a patch or a migration without a snapshot of the data"),
       OptionSyntax(name: "--undo", summary: "restore the files that the last repair edited"),
       OptionSyntax(
         name: "--timeout", value: .seconds(1...3600),

@@ -54,7 +54,7 @@ final class FixSession: RepairUser {
       diagnosis, site: site, user: self, journal: FixJournal(commandContext.environment),
       timeout: timeout, command: source.commandLine
     )
-    engine.proposer = proposer
+    (engine.proposer, engine.waivesSnapshots) = (proposer, source.waivesSnapshots)
     let result = engine.run()
     HistoryKeeper(of: diagnosis.containers, commandContext.environment).note(
       repairs: result.repairs)
@@ -218,21 +218,16 @@ final class FixSession: RepairUser {
       show("next:", step.text)
       for command in step.commands { show("  " + command) }
     }
-    for (service, command) in result.restores {
-      guard result.hasLostRows else {
-        show("To restore \(service) from its backup: \(command)")
-        continue
-      }
+    if result.hasLostRows {
       show(
         "next:",
-        "Nothing was restored. This restores \(service) from its backup, and keeps the present data too:"
+        result.restores.isEmpty
+          ? "This repair took no snapshot. Get the rows from a backup of your own."
+          : "The rows have not been restored. The script below does that, and keeps the present data too."
       )
-      show("  " + command)
     }
-    if result.hasLostRows, result.restores.isEmpty {
-      show(
-        "next:",
-        "This repair made no backup that it can restore. Get the rows from one of your own.")
+    for (service, command) in result.restores {
+      show("To restore \(service) from its backup: \(command)")
     }
     if let command = result.undoCommand { show("\(command) restores the files.") }
     if let command = result.continuation { show("To continue:\n  \(command)") }

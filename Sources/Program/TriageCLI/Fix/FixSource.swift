@@ -30,6 +30,7 @@ struct FixSource {
   private let ruleOptions: [String]
   let accepted: Set<Remedy.Obstacle.Kind>
   let consent: Consent
+  let waivesSnapshots: Bool
   /// The absolute path of the file of `--patch`.
   let patchFile: String?
   /// The command that diagnoses the same input again.
@@ -49,6 +50,7 @@ struct FixSource {
     self.terminal = terminal
     redacts = !words.has("--no-redact")
     allowsExec = words.has("--exec")
+    waivesSnapshots = words.has("--no-backup")
     hasProposer = words.has("--patch") || words.has("--ask")
     patchFile = words["--patch"].flatMap { path in FileSystem.resolved(path) }
     planOptions =

@@ -83,12 +83,12 @@ final class LocalRepairSite: RepairSite {
     return result.lastLine
   }
 
-  func run(_ call: [String], savingOutputAs path: String) -> String? {
-    project.run(call, savingOutputAs: path)
+  func output(of call: [String], variables: [String: String], seconds: Double) -> String? {
+    project.text(of: call, variables: variables, seconds: seconds)
   }
 
-  func output(of call: [String], seconds: Double) -> String? {
-    project.text(of: call, seconds: seconds)
+  func take(_ snapshot: Snapshot) -> SnapshotStore.Result {
+    SnapshotStore(commandContext.environment).take(snapshot) { line in user.show(line) }
   }
 
   func run(cluster call: ClusterCall) -> OperationResult {

@@ -34,7 +34,7 @@ package struct Product: Sendable {
   /// Whether settings such as `DB_HOST` can mean it.
   package let isDatabase: Bool
   /// Whether it holds no data or sessions of its clients that a restart could lose.
-  let isStateless: Bool
+  package let isStateless: Bool
   /// The common names of settings, for a server that refuses a misspelt one without offering any.
   ///
   /// Names of fewer than six letters are left out, since too many other words are near them.

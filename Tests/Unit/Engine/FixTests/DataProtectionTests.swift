@@ -27,61 +27,74 @@ struct DataProtectionTests {
     return site
   }
 
-  // MARK: Backups
+  // MARK: Snapshots
 
   @Test(arguments: [(Remedy.Author.patch, 1), (.rule, 0)])
-  func outsideCodeIsWrittenOnlyAfterTheBackup(author: Remedy.Author, backups: Int) throws {
+  func outsideCodeIsWrittenOnlyAfterTheSnapshot(author: Remedy.Author, snapshots: Int) throws {
     let site = try Self.site()
     site.trials[0].author = author
-    #expect(try site.repair().restores.count == backups)
-    #expect(site.dumps == Array(repeating: FakeRepairSite.usersText, count: 2 * backups))
+    #expect(try site.repair().restores.count == snapshots)
+    #expect(
+      site.snapshots.map(\.text) == Array(repeating: FakeRepairSite.usersText, count: snapshots))
   }
 
-  @Test(arguments: [(["Other": true], true), (["Back": false], false)])
-  func theBackupIsMadeUnlessItIsDeclined(replies: [String: Bool], isMade: Bool) throws {
+  @Test(arguments: [(["Other": true], true), (["Take": false], false)])
+  func theSnapshotIsTakenUnlessItIsDeclined(replies: [String: Bool], isTaken: Bool) throws {
     let site = try Self.site()
     site.replies = replies
-    #expect(try site.repair().restores.isEmpty != isMade)
+    let result = try site.repair()
+    #expect(result.outcome == .repaired && result.restores.isEmpty != isTaken)
   }
 
-  @Test(arguments: [(["Back": true], true), ([:], false)])
-  func onlyAPersonGetsALargeDump(replies: [String: Bool], isMade: Bool) throws {
+  @Test(arguments: [(["Take": true], true), ([:], false)])
+  func onlyAPersonGetsALargeSnapshot(replies: [String: Bool], isTaken: Bool) throws {
     let site = try Self.site()
-    site.replies = replies
-    site.survey = "bytes\t\(5 << 30)"
-    #expect(try site.repair().restores.isEmpty != isMade)
-    #expect(site.output.contains("pg_dumpall") != isMade)
+    (site.replies, site.databaseKilobytes) = (replies, 5 << 20)
+    #expect(try site.repair().outcome == (isTaken ? .repaired : .failed(.notApplied)))
+    #expect(site.snapshots.isEmpty != isTaken)
   }
 
-  @Test(arguments: [(["Back": true], RepairResult.Outcome.failed(.notApplied)), ([:], .repaired)])
-  func aFailedDumpStopsTheRepairOfWhoeverAskedForIt(
-    replies: [String: Bool], outcome: RepairResult.Outcome
-  ) throws {
-    let site = try Self.site()
-    site.replies = replies
-    site.refusedWords = ["postgres"]
-    #expect(try site.repair().outcome == outcome)
-    #expect(site.starts.isEmpty == (outcome != .repaired))
-  }
-
-  @Test(arguments: [(false, RepairResult.Outcome.failed(.notApplied)), (true, .repaired)])
-  func aDumpThatCannotBeRestoredIsNotCalledABackup(continues: Bool, outcome: RepairResult.Outcome)
+  @Test(arguments: [[:], ["Other": true], ["Apply": true]], [false, true])
+  func withoutASnapshotOnlyAPersonLetsTheChangeGoOn(replies: [String: Bool], isObstacle: Bool)
     throws
   {
     let site = try Self.site()
-    site.replies = ["Apply": continues]
-    site.survey = "bytes\t1\nobstacle\tthe account shop is no superuser"
+    site.replies = replies
+    if isObstacle {
+      site.survey = "obstacle\tit has replicas"
+    } else {
+      site.snapshotFailure = "full"
+    }
     let result = try site.repair()
-    #expect(result.outcome == outcome && result.restores.isEmpty)
-    #expect(site.output.contains("no superuser") && !site.output.contains("saved a backup"))
+    let isWaived = replies["Apply"] == true
+    #expect(result.outcome == (isWaived ? .repaired : .failed(.notApplied)))
+    #expect(site.starts.isEmpty != isWaived && result.restores.isEmpty)
   }
 
-  @Test func theRestoreScriptIsPrivate() throws {
+  @Test func theOptionWaivesAllSnapshots() throws {
     let site = try Self.site()
-    let command = try #require(try site.repair().restores.first?.command)
-    let attributes = try FileManager.default.attributesOfItem(
-      atPath: String(command.dropFirst("sh ".count)))
-    #expect(attributes[.posixPermissions] as? Int == 0o600)
+    (site.waivesSnapshots, site.survey) = (true, "obstacle\tit has replicas")
+    #expect(try site.repair().outcome == .repaired && site.snapshots.isEmpty)
+  }
+
+  @Test(
+    arguments: [("pause", Snapshot.Method.pause), ("answered", .stop), (nil, .stop)]
+      as [(String?, Snapshot.Method)])
+  func aServerIsOnlyPausedIfItSaysThatThisIsEnough(survey: String?, method: Snapshot.Method) throws
+  {
+    let site = try Self.site()
+    site.survey = survey
+    _ = try site.repair()
+    #expect(site.snapshots.map(\.snapshot.method) == [method])
+    #expect(site.output.contains("which \(method.rawValue)s it for up to about"))
+  }
+
+  @Test(arguments: [("/var/lib/postgresql/data/base", true), ("/srv/tablespace", false)])
+  func allPathsOfAServerHaveToBeOnVolumes(path: String, isTaken: Bool) throws {
+    let site = try Self.site()
+    site.survey = "path\t\(path)"
+    _ = try site.repair()
+    #expect(site.snapshots.isEmpty != isTaken)
   }
 
   @Test(arguments: ["postgres", "mariadb", "mysql", "mongo"])
@@ -98,7 +111,7 @@ struct DataProtectionTests {
     arguments: [
       (["plots": 0], "In postgres, plots fell from 437 rows to 0."),
       ([:], "In postgres, plots is gone with its 437 rows."),
-    ] as [([String: Int?], String)], [[:], ["Roll": true], ["Back": false]])
+    ] as [([String: Int?], String)], [[:], ["Roll": true], ["Take": false]])
   func lostRowsRollTheEditBack(loss: ([String: Int?], String), replies: [String: Bool]) throws {
     let site = try Self.site(rowsAfter: loss.0)
     site.replies = replies
@@ -124,7 +137,7 @@ struct DataProtectionTests {
 
   @Test func moreRowsAndNewTablesNeedNoAnswer() throws {
     let site = try Self.site(rowsAfter: ["plots": 440, "seeds": 0])
-    site.replies = ["Back": true]
+    site.replies = ["Take": true]
     #expect(try site.repair().outcome == .repaired && site.questions.count == 1)
   }
 

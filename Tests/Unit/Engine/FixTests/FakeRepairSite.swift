@@ -56,8 +56,11 @@ final class FakeRepairSite: RepairSite, RepairUser {
   var replies: [String: Bool] = [:]
   var hasDatabase: Bool = false
   /// What the database answers to the survey, and to a count before and after the cure.
-  var survey: String? = "bytes\t8000\n"
+  var survey: String? = "answered\npause\n"
   var rowCounts: (before: String?, after: String?) = (nil, nil)
+  var databaseKilobytes: Int = 8000
+  var snapshotFailure: String?
+  var waivesSnapshots: Bool = false
   /// What an editor saves in the first file while the repair waits.
   var savedText: String?
   var secondsPerLook: Double = 30
@@ -67,8 +70,8 @@ final class FakeRepairSite: RepairSite, RepairUser {
   /// When `app` opens its port after the cure, and whether it logs until then.
   var slowStart: (seconds: Double, isLogging: Bool)?
 
-  /// The text that the files had at each dump.
-  private(set) var dumps: [String] = []
+  /// Each snapshot, with the text that the files had.
+  private(set) var snapshots: [(snapshot: Snapshot, text: String)] = []
   private(set) var output: String = ""
   private(set) var questions: [String] = []
   /// How often the cured stack was analysed in the way that records a good state.
@@ -121,7 +124,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
     let engine = RepairEngine(
       diagnosis, site: self, user: self, journal: journal, timeout: timeout, command: "fix"
     )
-    engine.proposer = proposer
+    (engine.proposer, engine.waivesSnapshots) = (proposer, waivesSnapshots)
     let result = engine.run()
     if FileManager.default.fileExists(atPath: snapshot) {
       let folder = folder
@@ -172,6 +175,11 @@ final class FakeRepairSite: RepairSite, RepairUser {
     if hasDatabase {
       let database = Self.inspect.replacing("app", with: "postgres")
       diagnosis.containers += (try? ContainerInspection.list(json: Array(database.utf8))) ?? []
+      diagnosis.containers[1].mounts = [
+        .init(
+          type: "volume", name: "data", source: "", destination: "/var/lib/postgresql/data",
+          isWritable: true)
+      ]
     }
     if isRedeployed { diagnosis.containers[0].created = engineTime }
     if let slowStart {
@@ -252,12 +260,14 @@ final class FakeRepairSite: RepairSite, RepairUser {
     return try? String(contentsOfFile: call[option + 1], encoding: .utf8)
   }
 
-  func run(_ call: [String], savingOutputAs path: String) -> String? {
-    dumps.append(texts.joined())
-    return call.contains(where: refusedWords.contains) ? "failed" : nil
+  func take(_ snapshot: Snapshot) -> SnapshotStore.Result {
+    snapshots.append((snapshot, texts.joined()))
+    return .init(
+      restoreCommand: snapshotFailure == nil ? "sh restore.sh" : nil, failure: snapshotFailure)
   }
 
-  func output(of call: [String], seconds: Double) -> String? {
+  func output(of call: [String], variables: [String: String], seconds: Double) -> String? {
+    if call.first == "run" { return "\(databaseKilobytes)\t/snapshot/0" }
     guard call.last?.contains("listed") == true else { return survey }
     return works ? rowCounts.after : rowCounts.before
   }

@@ -36,8 +36,25 @@ struct MemoryCommandTests {
 
   @Test(arguments: ["shop", "/shop"]) func onlyTheCopiesOfTheNamedProjectGo(name: String) throws {
     for project in ["shop", "blog"] { journal.finish(try begin(project)) }
-    _ = memory("--forget", name)
+    _ = memory("--forget", "--delete-backups", name)
     #expect(!memory().contains("shop") && memory().contains("/blog/.env"))
+  }
+
+  @Test(arguments: ["snapshots/shop-db/manifest", "undo/4f2a/17-db.sql"], [false, true])
+  func aBackupIsOnlyDeletedByTheOptionThatNamesIt(path: String, isNamed: Bool) throws {
+    try folder.write("logtriage/" + path, "x")
+    _ = isNamed ? memory("--forget", "--delete-backups") : memory("--forget")
+    #expect(FileManager.default.fileExists(atPath: "\(folder.path)/logtriage/\(path)") != isNamed)
+  }
+
+  @Test func aSnapshotStaysWhileItsRestoreIsUnfinished() throws {
+    try folder.write("logtriage/snapshots/shop-db/restoring", "x")
+    #expect(memory("--forget", "--delete-backups").hasPrefix("kept"))
+  }
+
+  @Test func theDumpsOfEarlierReleasesAreListed() throws {
+    try folder.write("logtriage/undo/4f2a/17-db-restore.sh", "x")
+    #expect(memory().contains("17-db-restore.sh"))
   }
 
   @Test func anUnfinishedRepairAndKnownDamageStay() throws {

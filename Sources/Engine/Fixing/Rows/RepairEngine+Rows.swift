@@ -1,6 +1,8 @@
 import Basics
 import Collecting
 import Diagnosis
+import Docker
+import StackModel
 
 /// The part of a repair that notices when an attempt has deleted rows.
 extension RepairEngine {
@@ -11,13 +13,16 @@ extension RepairEngine {
   /// The script stops by itself; this only ends a call that hangs.
   private static let callSeconds = Double(4 * DataStore.countingSeconds)
 
-  func countRows(in stores: [DataStore]) -> [CountedStore] {
-    stores.filter { store in store.procedure != nil }.map { store in (store, counts(in: store)) }
+  /// Counts the rows in all databases, since code may name any host.
+  func countRows(before remedy: Remedy) -> [CountedStore] {
+    let started = remedy.dependencyStep.map { index in remedy.steps[index].operations } ?? []
+    return diagnosis.stores(including: started.map(\.service.service))
+      .filter { store in store.count != nil }.map { store in (store, counts(in: store)) }
   }
 
   private func counts(in store: DataStore) -> RowCounts? {
-    store.procedure.flatMap { procedure in
-      site.output(of: procedure.count, seconds: Self.callSeconds).flatMap(RowCounts.init)
+    store.count.flatMap { call in
+      site.output(of: call, variables: [:], seconds: Self.callSeconds).flatMap(RowCounts.init)
     }
   }
 
@@ -64,5 +69,15 @@ extension RepairEngine {
     // Whoever agrees to everything, or only presses Enter, takes the safe way.
     let question = remedy.files.isEmpty ? "Is this loss unexpected?" : "Roll the change back?"
     return user.answer(question, byDefault: true) == false && !site.isInterrupted
+  }
+}
+
+extension FixDiagnosis {
+  /// The stores that accept connections, and those among some services that are about to start.
+  func stores(including starting: [String] = []) -> [DataStore] {
+    containers.compactMap(DataStore.init).distinct(by: \.service).filter { store in
+      let isRunning = container(of: store.service)?.state.status == "running"
+      return isRunning && listens(store.service) != false || starting.contains(store.service)
+    }
   }
 }
