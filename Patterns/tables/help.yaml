@@ -559,7 +559,8 @@
     - >-
       Where no rule has a repair, --patch tries your diff, and --ask that of a language model, up to
       three times. --yes confirms your own patch unless it has a danger warning; it never confirms a
-      model's diff. The commands of an answer are never run.
+      model's diff. The commands of an answer are never run. Before a diff or a migration runs, the
+      stored data is copied to a snapshot, which briefly pauses or stops the databases.
   examples:
     - logtriage fix
     - logtriage fix --apply

@@ -8,6 +8,7 @@ The image of MongoDB is made from conda-forge's package, with micromamba.
 
 import contextlib
 import dataclasses
+import json
 import os
 import pathlib
 import re
@@ -261,6 +262,39 @@ def redis() -> None:
         assert stack.ask("get cart\nlrange jobs 0 -1\ndbsize").split() == ["42", "a", "b", "c", "2"]
 
 
+CLIENT = """import socket, sys, time, traceback
+if sys.argv[1] == "web":
+    server = socket.create_server(("", 80))
+time.sleep(5)
+while True:
+    try:
+        with socket.create_connection(("db", 6379)) as link:
+            print("INFO connected to db")
+            link.recv(1)
+            raise ConnectionError("db has closed the connection")
+    except OSError:
+        if sys.argv[1] != "worker":
+            raise
+        traceback.print_exc()
+        time.sleep(0.5)
+"""
+
+
+def clients() -> None:
+    """Of the clients that the stop ends, a server is started again and a possible job is not; errors meanwhile are no fault."""
+    start = f"image: {BASE}, init: true, depends_on: [db], environment: {{CODE: {json.dumps(CLIENT)}}}"
+    command = "command: [python3, -uc, \"import os; exec(os.environ['CODE'])\""
+    app = APP + "".join(f"  {name}: {{{start}, {command}, {name}]}}\n" for name in ["web", "worker"])
+    with broken("clients", REDIS, "set cart 41", app) as stack:
+        until(lambda: stack.project.run("docker compose logs").count("connected") == 2, "the clients do not connect")
+        stack.fix("docker start", "REPAIRED")
+        assert "web" in stack.project.run("docker compose ps --services").split()
+    with broken("job", REDIS, "set cart 41", APP + f"  import: {{{start}, {command}, import]}}\n") as stack:
+        until(lambda: "connected" in stack.project.run("docker compose logs"), "the job does not connect")
+        stack.fix("exited while db was stopped", command=f"{FIX} || true")
+        assert "import" not in stack.project.run("docker compose ps --services").split()
+
+
 def make_mongo_image() -> None:
     if shell(f"docker image inspect {MONGO}").returncode == 0:
         return
@@ -326,5 +360,5 @@ def in_memory() -> None:
 if __name__ == "__main__":
     require_images()
     CASES = [postgres, unlogged_table, interruptions, killed_snapshot, other_image, replicas]
-    CASES += [mariadb, redis, mongodb, sqlite, no_shell, in_memory]
+    CASES += [mariadb, redis, clients, mongodb, sqlite, no_shell, in_memory]
     sys.exit(run_cases({case.__name__: case for case in CASES}, sys.argv[2:], at_once=2))

@@ -102,6 +102,9 @@ extension RepairEngine {
       snapshot.settings = snapshot.invocation.flatMap(site.configuration)
       let taken = site.take(snapshot)
       if let command = taken.restoreCommand { result.restores.append((snapshot.title, command)) }
+      if snapshot.method == .stop, snapshot.isServer, !site.isInterrupted {
+        try restartEndedClients(of: snapshot.title)
+      }
       guard let failure = taken.failure, !site.isInterrupted else { continue }
       guard taken.restoreCommand == nil else {
         throw FixFailure(reason: "\(redacted(failure)) No file was edited.", kind: .notApplied)

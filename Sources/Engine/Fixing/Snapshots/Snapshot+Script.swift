@@ -5,16 +5,13 @@ import StackModel
 
 /// The script in a snapshot's folder, which takes the snapshot and restores it without logtriage.
 extension Snapshot {
-  /// The seconds that a container gets to stop; a server may have much to write.
-  var stopSeconds: Int { isServer ? 120 : 10 }
-
   /// This snapshot's values, followed by `snapshot.sh`.
   func script(engine: String, identity: String) -> String {
     let values: KeyValuePairs<String, [String]> = [
       "title": [title], "project": [project], "identity": [identity],
       "members": members.map(\.container), "services": members.compactMap(\.service).distinct(),
       "method": [method.rawValue], "is_server": isServer ? ["yes"] : [],
-      "patience": [String(stopSeconds)], "ready": [readyScript ?? ""],
+      "ready": [readyScript ?? ""],
       "helper_images": helperImages, "saved_options": savedOptions, "saved_labels": [savedLabels],
       "project_options": files.isEmpty ? [] : invocation?.options(isAbsolute: true) ?? [],
     ]

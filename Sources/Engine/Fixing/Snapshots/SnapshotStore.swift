@@ -32,7 +32,7 @@ package struct SnapshotStore {
     self.environment = environment
   }
 
-  /// Takes a snapshot, and passes on the lines of its progress. Signals have to be held meanwhile.
+  /// Takes a snapshot, and passes on the lines of its progress; signals have to be held meanwhile.
   package func take(_ snapshot: Snapshot, progress: (String) -> Void) -> Result {
     let identity = UUID().uuidString.prefix(8).lowercased()
     let name = [snapshot.project, snapshot.title, Phrase.day(.systemTime), identity]

@@ -6,8 +6,10 @@ set -f
 IFS='
 '
 trap '' PIPE
+# A trap may run while a function's output goes to a file, so it needs the terminal as descriptor 3.
+exec 3>&2
 label=logtriage.snapshot=$identity
-helper='' helpers=0 ticker='' draft='' present='' interrupted=''
+patience=120 helper='' helpers=0 ticker='' draft='' present='' interrupted=''
 
 say() { printf '%s\n' "$*"; }
 fail() { say "$*" >&2; exit 1; }
@@ -85,11 +87,13 @@ find_users() {
   writers=$(say "$found" | grep -F '|true|' | cut -d '|' -f 1 | sort -u | grep -vxF -e "$members")
 }
 
+is_server_member() { [ -n "$is_server" ] && say "$members" | grep -qxF -e "$1"; }
+
+# A server may have much to write. Other containers get the time that their settings give them.
+end() { if is_server_member "$1"; then engine stop -t "$patience" "$@"; else engine stop "$@"; fi > /dev/null; }
+
 # A container is written down first, so that it is started again however this run ends.
-stop() {
-  [ $# != 0 ] || return 0
-  say "$*" >> stopped && engine stop -t "$patience" "$@" > /dev/null
-}
+stop() { [ $# = 0 ] || { say "$*" >> stopped && end "$@"; }; }
 
 pause() {
   for name in "$@"; do
@@ -110,7 +114,7 @@ resume() {
     [ "$(inspect "$name" '{{.State.Paused}}')" != true ] || engine unpause "$name" > /dev/null || left="$left $name"
   done
   for name in $([ ! -s stopped ] || { say "$members" | grep -xFf stopped; lines stopped | grep -vxF -e "$members"; }); do
-    engine stop -t "$patience" "$name" > /dev/null 2>&1 || inspect "$name" '{{.Id}}' > /dev/null || continue
+    end "$name" 2> /dev/null || inspect "$name" '{{.Id}}' > /dev/null || continue
     engine start "$name" > /dev/null || left="$left $name"
   done
   [ -n "$left" ] || rm -f paused stopped
@@ -126,13 +130,14 @@ signs_of() {
 }
 
 # Waits for the signs from before the snapshot. An application may be broken anyway, so only a server has to show them.
-await_members() {
-  deadline=$(($(date +%s) + 2 * patience))
-  for name in $members; do
+await_signs() {
+  began=$(date +%s)
+  for name in $(lines signs | cut -d ' ' -f 1 | uniq); do
+    if is_server_member "$name"; then seconds=$((2 * patience)); else seconds=45; fi
     while lines signs | awk -v name="$name" '$1 == name' | grep -qvxF -e "$(signs_of "$name"; say .)"; do
-      if [ "$(date +%s)" -gt "$deadline" ] || [ "$(inspect "$name" '{{.State.Status}}')" != running ]; then
-        [ -z "$is_server" ]
-        return
+      if [ "$(date +%s)" -gt $((began + seconds)) ] || [ "$(inspect "$name" '{{.State.Status}}')" != running ]; then
+        ! is_server_member "$name" || return
+        break
       fi
       sleep 1
     done
@@ -175,7 +180,7 @@ copy_to() {
   folder=$1
   while sleep 5 > /dev/null 2>&1 && kill -0 $$ 2> /dev/null; do
     say "copied $(megabytes "$(du -sk "$folder" | cut -f 1)") of $(megabytes "$total")"
-  done &
+  done 3>&- &
   ticker=$!
   each_part save_part && each_file save_file
   set -- $?
@@ -305,18 +310,18 @@ begin() {
     rm -f lock && ln -s $$ lock || exit
   fi
   trap 'clean_up $?' EXIT
-  trap 'fail "Interrupted."' HUP INT TERM
+  trap 'exec >&3 2>&3; fail "Interrupted."' HUP INT TERM
 }
 
 take() {
   [ ! -e manifest ] || fail "This snapshot has been taken already."
   begin
-  ! command -v setsid > /dev/null || setsid sh "$PWD/${0##*/}" guard $$ < /dev/null > /dev/null 2>&1 &
+  ! command -v setsid > /dev/null || setsid sh "$PWD/${0##*/}" guard $$ < /dev/null > /dev/null 2>&1 3>&- &
   engine info -f '{{.ID}}' > engine 2> /dev/null
   open_helper || exit
   require_space_for_archive
   find_users
-  for name in $own; do signs_of "$name"; done > signs
+  for name in $own $writers; do signs_of "$name"; done > signs
   if [ "$method" = pause ]; then pause $own; else stop $own; fi || exit
   for name in $own; do
     [ "$method.$is_server.$(inspect "$name" '{{.State.ExitCode}}')" != stop.yes.137 ] ||
@@ -324,7 +329,7 @@ take() {
   done
   pause $writers && copy_to . || exit
   persist resume && finish_archive || exit
-  await_members || fail "$title is not ready again after its snapshot."
+  await_signs || fail "$title is not ready again after its snapshot."
 }
 
 # Starts the containers again if `take` is killed.
@@ -389,7 +394,7 @@ restore() {
     sync restoring 2> /dev/null
   fi
 
-  trap 'interrupted=1; say "A restore cannot stop halfway, so it continues."' HUP INT TERM
+  trap 'interrupted=1; say "A restore cannot stop halfway, so it continues." >&3' HUP INT TERM
   is_recreated=
   if ! persist members_fit || ! each_file is_file_restored; then
     is_recreated=yes
@@ -407,7 +412,7 @@ restore() {
   trap 'exit 1' HUP INT TERM
   say "Restored. The data that was replaced is kept; each of these scripts brings one state back, the oldest first:"
   for name in $(set +f; printf '%s\n' before-restore-*); do say "  sh $PWD/$name/restore.sh"; done
-  await_members || fail "$title is not ready yet. Run logtriage to see why."
+  await_signs || fail "$title is not ready yet. Run logtriage to see why."
 }
 
 case ${1-restore} in
