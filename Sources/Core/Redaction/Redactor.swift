@@ -25,6 +25,8 @@ package struct Redactor: Sendable {
   package private(set) var hasSeenPlaceholders = false
   /// Names each new secret, for redactors that must agree; it gets the first number that is free here.
   package var naming: (@Sendable (_ secret: [UInt8], SecretKind, _ number: Int) -> String)?
+  /// The secrets that files had earlier, and that a log may still hold.
+  package var formerSecrets: HashedSecrets?
   private var known = KnownSecrets()
   private var fragments = SecretFragments()
   private var sourceLines = KnownLines()
@@ -225,7 +227,9 @@ package struct Redactor: Sendable {
     let repeated = (known.occurrences(in: bytes) + fragments.occurrences(in: bytes)).map {
       (range, secret) -> Match in (range, secret[...], kinds[secret] ?? .secret)
     }
-    return Self.merged(Self.matches(of: found, in: bytes) + repeated)
+    let former = (formerSecrets?.ranges(in: bytes) ?? []).filter { isDistinct(bytes[$0]) }
+      .map { SecretSpan(range: $0, kind: .secret) }
+    return Self.merged(Self.matches(of: found + former, in: bytes) + repeated)
   }
 
   /// The secrets of source code; a secret from another text counts only in strings and comments.
