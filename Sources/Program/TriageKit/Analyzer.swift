@@ -104,8 +104,9 @@ public struct Analyzer: Sendable {
     _ cancellation: Cancellation
   ) -> Result<Report, TriageError> {
     var sources = patterns.sources
-    if options.usesProjectRules { sources.addProjectFolders(of: paths) }
-    var knowledge = sources.ofProject.isEmpty ? patterns.knowledge : TriageKnowledge(sources)
+    if options.usesProjectRules { RuleLocations.saved(paths).add(to: &sources) }
+    let hasFolders = !sources.ofProject.isEmpty || !sources.ofSender.isEmpty
+    var knowledge = hasFolders ? TriageKnowledge(sources) : patterns.knowledge
     knowledge.ignored = options.ignored
     var analysis = AnalysisOptions()
     analysis.temporaryFolder = ProcessInfo.processInfo.environment["TMPDIR"]

@@ -17,6 +17,7 @@ package struct BundleReading {
   var searchedProject: BriefedProject?
   /// The earlier texts of changed files.
   var formerTexts: [String] = []
+  var formerSecrets: HashedSecrets?
   /// Teaches the secrets of settings that are no part of the input.
   package var learnOtherSecrets: @Sendable (inout Redactor) -> Void = { _ in }
   /// The last lines of standard input, where that cannot be read again.
@@ -38,6 +39,7 @@ package struct BundleReading {
     learnQuotedSources(into: &redactor)
     learnOtherSecrets(&redactor)
     for text in formerTexts { redactor.learn(text) }
+    redactor.formerSecrets = formerSecrets ?? redactor.formerSecrets
     redactor.learn(logged: outcome.secrets)
   }
 }

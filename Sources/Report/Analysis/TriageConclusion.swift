@@ -20,6 +20,8 @@ package struct TriageConclusion {
   private let explained: String?
   /// Whether a service that has just started counts as starting.
   private let judgesStarts: Bool
+  /// Whether what `x-logtriage` lists is ignored.
+  var heedsComposeFile: Bool = true
 
   var library: RuleLibrary { knowledge.library }
 
@@ -36,7 +38,8 @@ package struct TriageConclusion {
     of evidence: StackEvidence, _ pass: LogPass, product: any ProductAnalyzer,
     novelty: LogNovelty? = nil
   ) -> TriageRun.Outcome {
-    let stack = ExaminedStack(evidence, pass, product, knowledge)
+    let stack = ExaminedStack(
+      evidence, pass, product, knowledge, heedsComposeFile: heedsComposeFile)
     let timelines = timelines(of: stack)
     // 1: What is failing now?
     let services = timelines.timelines.endingSymptoms(resolvedBy: evidence.history)
@@ -136,7 +139,13 @@ package struct TriageConclusion {
     let minor = report.errors.entries.compactMap(\.code).filter { working.contains($0.service) }
     report.code = (report.code + minor).distinct(by: \.service)
     report.notes += knowledge.projectFolders.map { "The rules in \($0) were used." }
-    report.notes += [assessed.ignoredNote].compactMap { $0 }
+    let ignored = [assessed.ignoredNote].compactMap { $0 }
+    if stack.ignored.isOfComposeFile {
+      report.disclosures += ignored
+    } else {
+      report.notes += ignored
+    }
+    report.disclosures += [stack.ignored.unheededNote].compactMap { $0 }
     report.notes += UnreadFacts(stack: observed).notes(with: stack.uncheckedCoverage(assessed))
     report.identity = StackIdentity(stack.evidence, logs: stack.pass.logs)
     report.readings = ReadingsTable.table(of: observed)
@@ -165,6 +174,7 @@ package struct TriageConclusion {
       composeSettings: evidence.project.map(StackSettings.written),
       runningSettings: engine.inspections.isEmpty
         ? nil : StackSettings.running(engine.inspections.values))
+    outcome.hasUnheededIgnoreList = stack.ignored.unheededNote != nil
     outcome.secrets = pass.secrets.all
     outcome.logsToKeep = stack.logsToKeep(assessed.health)
     (outcome.ended, outcome.projectFolders) = (assessed.ended, knowledge.projectFolders)

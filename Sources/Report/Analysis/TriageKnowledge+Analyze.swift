@@ -49,7 +49,7 @@ extension TriageKnowledge {
         formerTexts = project.formerTexts
       }
     }
-    var outcome = TriageRun(intake, self, options, product: product).run(parts)
+    var (outcome, index) = self.outcome(of: intake, parts, options, product: product)
     outcome.noteInterruption(at: options.input.pace)
     let logs = intake.files.filter { file in file.kind.isLog }
     if logs.count == 1, logs[0].kind == .log, logs[0].container == nil,
@@ -70,6 +70,7 @@ extension TriageKnowledge {
     reading.findInstructions()
     for case .collected(let stack) in sources {
       reading.formerTexts += stack.formerTexts
+      reading.formerSecrets = stack.formerSecrets ?? reading.formerSecrets
       // A part of the logs does not show that a state is good.
       guard options.selection == nil, outcome.problems.isEmpty else { continue }
       let assessment = outcome.report.assessment
@@ -81,6 +82,28 @@ extension TriageKnowledge {
         stack.remember?(working.map(\.name), failing, assessment.isWorking) ?? []
     }
     return reading
+  }
+
+  /// Runs the analysis, and again with what a sender has added; returns the rules that count.
+  private func outcome(
+    of intake: EvidenceIntake, _ parts: [LogPart]?, _ options: AnalysisOptions,
+    product: any ProductAnalyzer
+  ) -> (TriageRun.Outcome, RuleIndex) {
+    let plain = TriageRun(intake, self, options, product: product).run(parts)
+    guard !sendersFolders.isEmpty || plain.hasUnheededIgnoreList, plain.error == nil else {
+      return (plain, index)
+    }
+    let sender = SendersRules(folders: sendersFolders, plain: plain)
+    guard intake.files.allSatisfy(\.entry.isRereadable) else {
+      return (sender.refused(because: "they cannot be checked against a pipe"), index)
+    }
+    let knowledge = includingSender
+    var taught = TriageRun(intake, knowledge, options, product: product).run()
+    guard !sender.clearsFault(in: taught) else {
+      return (sender.refused(because: "they would hide a fault or improve the verdict"), index)
+    }
+    taught.notices += knowledge.problems.filter { problem in !problems.contains(problem) }
+    return (sender.attributed(taught), knowledge.index)
   }
 }
 

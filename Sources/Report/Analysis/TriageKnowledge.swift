@@ -15,8 +15,12 @@ package struct TriageKnowledge: Sendable {
   let logAnalyzer: LogAnalyzer
   /// One message for each mistake in a pattern file, whatever the input.
   package let problems: [String]
-  /// The `.logtriage` folders that were loaded.
+  /// The `.logtriage` folders of the user's project.
   private(set) var projectFolders: [String] = []
+  /// Its sources, if they have a sender's folders, which it has not loaded.
+  private var sourcesWithSender: PatternSources?
+  /// Whether `x-logtriage` also counts in a compose file that is not the user's.
+  private(set) var heedsSender: Bool = false
   /// The findings and causes that `--ignore` names.
   package var ignored: [String] = []
   /// The logins of earlier runs with `--exec` that a server has refused.
@@ -40,7 +44,9 @@ package struct TriageKnowledge: Sendable {
   /// Reads the built-in patterns and those that the user adds; later ones win.
   ///
   /// With `inputs`, the `.logtriage` folder that belongs to them is read too.
-  package init(_ environment: [String: String], adding added: [String], inputs: [String]? = nil)
+  package init(
+    _ environment: [String: String], adding added: [String], inputs: RuleLocations? = nil
+  )
     throws(InvalidRequest)
   {
     self.init(try Self.sources(environment, adding: added, inputs: inputs))
@@ -48,18 +54,28 @@ package struct TriageKnowledge: Sendable {
 
   /// Finds the folders of the patterns, without reading them.
   package static func sources(
-    _ environment: [String: String], adding added: [String], inputs: [String]?
+    _ environment: [String: String], adding added: [String], inputs: RuleLocations?
   ) throws(InvalidRequest) -> PatternSources {
     var sources = try PatternSources(named: environment["LOGTRIAGE_PATTERNS"], adding: added)
-    if let inputs {
-      sources.addProjectFolders(of: inputs, where: ReadableFolders(environment).contains)
-    }
+    inputs?.add(to: &sources, where: ReadableFolders(environment).contains)
     return sources
   }
 
   package init(_ sources: PatternSources) {
     self = sources.isBuiltIn ? Self.builtIn : TriageKnowledge(RuleLibrary(sources.folders))
     projectFolders = sources.ofProject
+    sourcesWithSender = sources.ofSender.isEmpty ? nil : sources
+  }
+
+  /// The `.logtriage` folders that came with the input, and are not a part of it.
+  var sendersFolders: [String] { sourcesWithSender?.ofSender ?? [] }
+
+  /// The same knowledge with the rules and the ignore list of the input's sender.
+  var includingSender: TriageKnowledge {
+    var knowledge = sourcesWithSender.map { TriageKnowledge($0.includingSender) } ?? self
+    (knowledge.ignored, knowledge.ownLogins) = (ignored, ownLogins)
+    (knowledge.projectFolders, knowledge.heedsSender) = (projectFolders, true)
+    return knowledge
   }
 
   package init(_ library: RuleLibrary) {

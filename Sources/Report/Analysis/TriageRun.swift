@@ -55,6 +55,10 @@ package struct TriageRun {
     package var ended = FindingSet()
     /// The `.logtriage` folders whose rules were used.
     package var projectFolders: [String] = []
+    /// The causes whose remedies come from a sender's rules.
+    package var sendersCauses: Set<String> = []
+    /// Whether a sender's compose file asks to ignore something, which was not done.
+    var hasUnheededIgnoreList: Bool = false
     /// The kinds of evidence that were there.
     package var kinds: Set<String> = []
     /// What the compose file sets; nil without one.
@@ -100,10 +104,10 @@ package struct TriageRun {
     if let chosen { evidence.selectHistory(by: chosen) }
     if let until = evidence.selection?.until { evidence.dropWhatFollows(until) }
     evidence.notices += chosen?.notices ?? []
-    var outcome = TriageConclusion(
-      knowledge, explained: options.explained, judgesStarts: options.judgesStarts
-    )
-    .outcome(of: evidence, pass, product: product, novelty: novelty)
+    var conclusion = TriageConclusion(
+      knowledge, explained: options.explained, judgesStarts: options.judgesStarts)
+    conclusion.heedsComposeFile = knowledge.heedsSender || !intake.hasSendersComposeFile
+    var outcome = conclusion.outcome(of: evidence, pass, product: product, novelty: novelty)
     (outcome.containers, outcome.checks) = (inspections, evidence.engine.checks.values)
     outcome.planned = evidence.workspace?.planned
     outcome.workspace = evidence.workspace

@@ -79,6 +79,7 @@ class ReportRedaction {
     }
     update(&report.errors.entries, redact)
     hide(&report.notes)
+    hide(&report.disclosures)
     update(&report.novelty, redact)
     update(&report.topology) { hide(&$0.endpoint) }
     update(&report.cluster, redact)

@@ -114,6 +114,8 @@ package struct TriageReport: Sendable {
   package var isRedacted: Bool
   /// Caveats about the report itself, such as an input that could not be read.
   package var notes: [String] = []
+  /// What `x-logtriage` and a sender's rules have done to the result; every format shows these.
+  package var disclosures: [String] = []
   /// One sentence for each diff that redaction has left out.
   package var diffNotes: [String] = []
   /// The cluster as its nodes describe it; nil without API responses.

@@ -215,6 +215,9 @@ package final class WatchSession {
     for note in cuts where present?.outcome.report.notes.contains(note) != true {
       display.note(note)
     }
+    let earlier = present?.outcome.report.disclosures ?? []
+    // Only their counts change during a watch.
+    if earlier.isEmpty { outcome.report.disclosures.forEach(display.note) }
     let diagnosis = PresentDiagnosis(outcome: outcome)
     let cost = Threads.processorTime - start
     if pace.takeDiagnosis(diagnosis.assessment.verdict, cost: cost, at: .now) {

@@ -23,6 +23,8 @@ package struct EvidenceIntake {
   private var wholeTexts: [String: EvidenceFile] = [:]
   /// The folder in which the sources of the logs may lie.
   package private(set) var project: LocalProject?
+  /// Whether a compose file comes from a bundle, a paste, or a folder other than the current project.
+  package private(set) var hasSendersComposeFile: Bool = false
   private let input: EvidenceEntry?
   private let takesPastesApart: Bool
   private var limits = EvidenceTree.Limits()
@@ -65,6 +67,7 @@ package struct EvidenceIntake {
       ?? UniqueFileNames.of(found.map { ($0.root, $0.entry.path) })
     // A single log of a bundle is identified by its path below the bundle's root.
     let layout = root.map { _ in BundleLayout(paths: names) }
+    let named = Set(sources.filter(\.isPath).map(\.name))
     for (file, name) in zip(found, names) {
       var file = file
       file.entry.path = name
@@ -72,7 +75,11 @@ package struct EvidenceIntake {
       if !file.isNamed, name.split(separator: "/").contains(where: Self.codeFolders.contains) {
         file.role = .foreign("a part of a repository or of installed packages")
       }
+      let known = files.count
       add(file)
+      if named.contains(file.root), files[known...].contains(where: \.isSendersComposeFile) {
+        hasSendersComposeFile = true
+      }
     }
     parseInspectOutput()
     placeEnvironmentFiles(among: zip(found, names).filter(\.0.isNamed).map(\.1))

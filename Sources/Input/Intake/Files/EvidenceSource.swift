@@ -1,6 +1,7 @@
 package import Docker
 package import EvidenceFiles
 package import LogStream
+package import Redaction
 
 /// Where the evidence of an analysis comes from.
 package enum EvidenceSource: Sendable {
@@ -12,6 +13,8 @@ package enum EvidenceSource: Sendable {
   package var isDoubtful: Bool {
     if case .collected(let stack) = self { stack.project?.doubt != nil } else { false }
   }
+
+  var isPath: Bool { if case .path = self { true } else { false } }
 
   /// What messages call it.
   package var name: String {
@@ -79,6 +82,8 @@ package struct CollectedStack: Sendable {
   package var mountedLogs: [(path: String, service: String)] = []
   /// The earlier texts of changed files; a log may still hold their secrets.
   package var formerTexts: [String] = []
+  /// The secrets of those texts of which a good state has only hashes.
+  package var formerSecrets: HashedSecrets?
   /// Tells the collector which services work and fail, so that it can keep that; returns its notes.
   package var remember:
     (@Sendable (_ working: [String], _ failing: [String], _ isWell: Bool) -> [String])?

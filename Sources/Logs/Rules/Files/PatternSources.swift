@@ -7,8 +7,10 @@ package struct PatternSources: Sendable {
   package let replacement: String?
   /// The added folders; later ones override earlier ones.
   package let added: [String]
-  /// The `.logtriage` folders that come with the input.
+  /// The `.logtriage` folders of the user's own project.
   package private(set) var ofProject: [String] = []
+  /// The `.logtriage` folders that come with any other input; `folders` leaves them out.
+  package private(set) var ofSender: [String] = []
 
   /// The name of the folder in which a project keeps its own rules.
   package static let projectFolder = ".logtriage"
@@ -39,9 +41,12 @@ package struct PatternSources: Sendable {
     }
   }
 
-  /// Adds the `.logtriage` folders in or beside some inputs; without any, that of the current folder.
+  /// Adds the `.logtriage` folders in or beside some inputs.
+  ///
+  /// `isOwn` says whether a folder is the user's project. If none of the inputs' is, the current
+  /// folder's rules are added too, so that a sender cannot displace them.
   package mutating func addProjectFolders(
-    of inputs: [String], where isAllowed: (String) -> Bool = { _ in true }
+    of inputs: [String], isOwn: (String) -> Bool, where isAllowed: (String) -> Bool = { _ in true }
   ) {
     func found(_ folders: [String]) -> [String] {
       let paths = folders.map { $0 == "." ? "" : $0.hasSuffix("/") ? $0 : $0 + "/" }
@@ -49,10 +54,20 @@ package struct PatternSources: Sendable {
       return Set(paths).filter { PatternFolder.isFolder($0) == true && isAllowed($0) }.sorted()
     }
     let beside = found(inputs.map { PatternFolder.isFolder($0) == true ? $0 : Self.folder(of: $0) })
+    let hasOwn = beside.map(Self.folder).contains(where: isOwn)
     // A folder that the user names is trusted.
-    ofProject = (beside.isEmpty ? found(["."]) : beside).filter { path in
-      !added.contains { $0 == path || $0 == path + "/" || $0 == "./" + path }
-    }
+    let named = Set(added.compactMap(FileSystem.resolved(_:)))
+    let all = (beside + (hasOwn ? [] : found(["."]))).distinct(by: FileSystem.resolved(_:))
+      .filter { !named.contains(FileSystem.resolved($0) ?? $0) }
+    ofProject = all.filter { isOwn(Self.folder(of: $0)) }
+    ofSender = all.filter { !ofProject.contains($0) }
+  }
+
+  /// The same sources, with the sender's folders read like the project's.
+  package var includingSender: PatternSources {
+    var sources = self
+    (sources.ofProject, sources.ofSender) = (ofProject + ofSender, [])
+    return sources
   }
 
   /// Whether these are the built-in patterns and nothing else.

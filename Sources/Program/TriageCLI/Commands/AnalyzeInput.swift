@@ -1,3 +1,4 @@
+import Analysis
 import Essentials
 import Platform
 import Basics
@@ -96,9 +97,11 @@ enum AnalyzeInput {
   }
 
   /// The paths beside which a `.logtriage` folder is looked for.
-  func ruleLocations(operands: [String]) -> [String] {
-    guard case .running(let stack, _) = self, !stack.composeFolders.isEmpty else { return operands }
-    return stack.composeFolders
+  func ruleLocations(operands: [String]) -> RuleLocations {
+    guard case .running(let stack, _) = self, !stack.composeFolders.isEmpty else {
+      return .saved(operands)
+    }
+    return .running(stack.composeFolders)
   }
 
   /// Whether the engine has containers that were started from a folder.

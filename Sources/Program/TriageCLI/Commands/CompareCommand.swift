@@ -31,7 +31,7 @@ struct CompareCommand: Command {
       let name = source.name
       let knowledge = try TriageKnowledge(
         commandContext.environment, adding: words.all("--patterns"),
-        inputs: words.ruleLocations[name] ?? [name])
+        inputs: words.ruleLocations[name].map(RuleLocations.running) ?? [name])
       return (name, knowledge, try knowledge.analyze([source], terminal: commandContext.terminal))
     }
     return outcome(words, inputs, commandContext.terminal)

@@ -8,6 +8,7 @@ import Live
 import Platform
 import Redaction
 import ReportModel
+import Rules
 import Viewing
 import WeaviateTriage
 
@@ -42,6 +43,9 @@ struct RecordSource {
       inputs: input.ruleLocations(operands: words.operands))
     knowledge = Background { TriageKnowledge(sources) }
     notes = ([selection.syntaxHint] + conditions.map(\.syntaxHint)).compactMap { $0 }
+    notes += sources.ofSender.map { folder in
+      "the sender's rules in \(folder) were not used; if you trust them, name that folder with --patterns"
+    }
     redactor.hidesUsers = !context.terminal.outputIsTerminal || words["--output"] ?? "-" != "-"
     if isPiped {
       ProjectChoice(from: ".", context.environment)?.learn(into: &redactor, context.environment)
@@ -67,6 +71,7 @@ struct RecordSource {
       (notes, mountedLogs) = (notes + collected.gaps, collected.mountedLogs)
       selection.now = Timestamp(rfc3339: Clock.now(context.environment))
       for text in collected.formerTexts { redactor.learn(text) }
+      redactor.formerSecrets = collected.formerSecrets
       intake = EvidenceIntake([.collected(collected)])
     }
     intake.learn(into: &redactor)

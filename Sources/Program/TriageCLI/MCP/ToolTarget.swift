@@ -80,7 +80,7 @@ struct ToolTarget {
     let terminal = call.commandContext.terminal
     let knowledge = try TriageKnowledge(
       terminal.environment, adding: call.options.all("--patterns"),
-      inputs: stack?.composeFolders ?? [operand])
+      inputs: stack.map { .running($0.composeFolders) } ?? [operand])
     var warnings = knowledge.problems
     if !isInsideFolders {
       warnings.append("the project's files are outside of the server's folders and were not read")

@@ -79,7 +79,7 @@ enum WatchCommand: Command {
         ?? ("The test message was delivered.\n", "", 0)
     }
     var knowledge = try TriageKnowledge(
-      environment, adding: words.all("--patterns"), inputs: options.composeFiles)
+      environment, adding: words.all("--patterns"), inputs: .running(options.composeFiles))
     let source = LiveEvidence(
       environment: environment, composeFiles: options.composeFiles,
       profiles: options.project.profiles

@@ -37,7 +37,8 @@ enum AnswerChoice {
     answer.headline = answer.faults.first?.headline ?? log.named(in: assessment.sentence)
     answer.otherErrors = OtherErrors(report, faults).entries
     let filter = [report.selection?.sentence].compactMap(\.self)
-    answer.caveats = (filter + (isSummary ? [] : assessment.caveats) + report.notes).distinct()
+    let caveats = report.disclosures + (isSummary ? [] : assessment.caveats) + report.notes
+    answer.caveats = (filter + caveats).distinct()
     answer.remarks = faults.isEmpty ? withoutFault(report) : beside(faults, report)
     for (index, remark) in answer.remarks.enumerated() {
       answer.remarks[index].text = log.named(inFact: remark.text)

@@ -1,13 +1,13 @@
 import Basics
 import BuiltInPatterns
-import ComposeFile
+package import ComposeFile
 import Redaction
 import StackModel
 
 /// Decides which parts of an env file's line any output may show.
 ///
 /// Those are the variable's name, and a value that is known to describe how the stack is set up.
-struct EnvironmentPolicy {
+package struct EnvironmentPolicy {
   /// The words that the compose files, the containers and their connections show anyway.
   private let knownWords: Set<Substring>
 
@@ -17,7 +17,7 @@ struct EnvironmentPolicy {
   private static let optionWords = Set(BuiltInPatterns.sourceWords("option-variables"))
 
   /// `names` are further harmless words, such as those of containers; `text` reads a compose file.
-  init(_ project: ComposeProject?, names: [String], text: (String) -> String?) {
+  package init(_ project: ComposeProject?, names: [String], text: (String) -> String?) {
     var redactor = Redactor()
     var known =
       names + (project?.files ?? []).compactMap(text).map { file in redactor.redact(file) }
@@ -36,7 +36,7 @@ struct EnvironmentPolicy {
   }
 
   /// The parts of a line to hide, in order: an unknown value, and a comment.
-  func secrets(in text: String) -> [Substring] {
+  package func secrets(in text: String) -> [Substring] {
     let line = EnvironmentLine(text)
     return [secretValue(of: line), line.comment].compactMap(\.self).filter(Self.needsHiding)
   }

@@ -24,7 +24,7 @@ final class ExaminedStack {
 
   init(
     _ given: StackEvidence, _ pass: LogPass, _ analyzer: any ProductAnalyzer,
-    _ knowledge: TriageKnowledge
+    _ knowledge: TriageKnowledge, heedsComposeFile: Bool
   ) {
     var (evidence, product) = (given, analyzer)
     let logged = pass.matcher.findings
@@ -39,7 +39,8 @@ final class ExaminedStack {
       project: evidence.project, inspections: evidence.engine.inspections.values, logs: pass.logs,
       nodes: product.nodes, responding: product.respondingServices)
     ignored = IgnoreList(
-      knowledge.ignored, evidence.project, knowledge.causes, ownLogins: knowledge.ownLogins)
+      knowledge.ignored, evidence.project, knowledge.causes, ownLogins: knowledge.ownLogins,
+      heedsComposeFile: heedsComposeFile)
     causes = ignored.remaining(of: knowledge.causes)
     (self.evidence, self.pass) = (evidence, pass)
     (self.product, self.facts) = (product, facts)

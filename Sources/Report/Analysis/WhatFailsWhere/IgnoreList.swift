@@ -11,7 +11,11 @@ import Health
 /// They come from `--ignore`, and from `x-logtriage: {ignore: [...]}` at the top of the compose file or
 /// in a service.
 struct IgnoreList {
+  /// Whether `x-logtriage` has added to it.
+  let isOfComposeFile: Bool
   private let written: [String]
+  /// What a sender's compose file lists, and the user has not accepted.
+  private let unheeded: [String]
   private let ownLogins: [RefusedLogin]
   /// For each id the services where it is ignored; nil stands for all.
   private var findings: [String: Set<String?>] = [:]
@@ -19,7 +23,7 @@ struct IgnoreList {
 
   init(
     _ options: [String], _ project: ComposeProject?, _ library: CauseLibrary,
-    ownLogins: [RefusedLogin] = []
+    ownLogins: [RefusedLogin], heedsComposeFile: Bool
   ) {
     self.ownLogins = ownLogins
     func entries(_ node: ComposeNode?) -> [String] {
@@ -28,7 +32,12 @@ struct IgnoreList {
     let ofServices = (project?.root["services"]?.entries ?? []).flatMap { service in
       entries(service.value).map { $0.contains("@") ? $0 : "\($0)@\(service.key)" }
     }
-    written = options + entries(project?.root) + ofServices
+    let ofFile = (entries(project?.root) + ofServices).filter { entry in
+      !options.contains(entry) && !options.contains(String(entry.prefix { $0 != "@" }))
+    }
+    written = options + (heedsComposeFile ? ofFile : [])
+    unheeded = heedsComposeFile ? [] : ofFile
+    isOfComposeFile = written.count > options.count
     for entry in written {
       let parts = entry.split(separator: "@", maxSplits: 1).map(String.init)
       guard let id = parts.first else { continue }
@@ -105,6 +114,15 @@ struct IgnoreList {
     let counts = [(findings, "finding"), (lines, "log line")].filter { $0.0 > 0 }
       .map { $0.counting($1) }
     let what = counts.isEmpty ? "nothing" : counts.joined(separator: " and ")
-    return "Ignored on request: \(what) (\(written.joined(separator: ", ")))."
+    let origin = isOfComposeFile ? " The compose file asks for that with x-logtriage." : ""
+    return "Ignored on request: \(what) (\(written.joined(separator: ", "))).\(origin)"
+  }
+
+  /// The note on a sender's list; nil without one.
+  var unheededNote: String? {
+    guard !unheeded.isEmpty else { return nil }
+    let entries = unheeded.map { entry in String(entry.prefix(80)) }.listed(max: 5)
+    return "The sender's compose file asks with x-logtriage to ignore \(entries). "
+      + "That was not done; if you agree, name each entry with --ignore."
   }
 }

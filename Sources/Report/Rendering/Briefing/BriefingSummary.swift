@@ -5,7 +5,7 @@ import ReportModel
 
 /// What a report has observed or proven, as the first lines of a briefing.
 struct BriefingSummary {
-  /// The verdict and every danger; they are never cut.
+  /// The verdict, the disclosures and every danger; they are never cut.
   let essential: [String]
   private var details: [String] = []
 
@@ -20,12 +20,15 @@ struct BriefingSummary {
     let dangers = report.assessment.remedies.compactMap(\.danger).filter { text in !text.isEmpty }
     let verdict = Wrapping.cut(
       "\(answer.verdictWord)  \(headlines.first ?? answer.headline)", width: Self.maxWidth)
-    essential = [verdict] + dangers.distinct().map { text in "danger: " + SanitizedText.line(text) }
+    essential =
+      [verdict] + report.disclosures.map { text in "note: " + SanitizedText.line(text) }
+      + dangers.distinct().map { text in "danger: " + SanitizedText.line(text) }
     for (index, fault) in faults.enumerated() {
       if index > 0 { details.append("also: " + headlines[index]) }
       details += Self.observations(of: fault)
     }
-    details += (notes + answer.caveats).distinct().map { note in "note: " + note }
+    let caveats = answer.caveats.filter { caveat in !report.disclosures.contains(caveat) }
+    details += (notes + caveats).distinct().map { note in "note: " + note }
     let log = UnnamedLog(in: report)
     details += report.errors.entries.prefix(Self.maxErrors).map { entry in
       let work = entry.work.isEmpty ? "" : " (\(entry.work.listed(max: 2)))"

@@ -39,7 +39,9 @@ struct EvidenceCaveats {
     {
       texts.append("The logs of AFTER begin before those of BEFORE; are they in the right order?")
     }
-    self.texts = texts
+    self.texts =
+      texts + before.report.disclosures.map { "BEFORE: " + $0 }
+      + after.report.disclosures.map { "AFTER: " + $0 }
   }
 
   private static func services(_ run: ComparedRun) -> Set<String> {

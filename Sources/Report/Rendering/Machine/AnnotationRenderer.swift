@@ -10,6 +10,13 @@ package struct AnnotationRenderer: Sendable {
 
   /// Returns one command per line; empty where nothing is wrong.
   package func render(_ report: TriageReport) -> String {
+    let disclosures = report.disclosures.map { text in
+      "::notice title=verdict/limited::\(Self.data(text))\n"
+    }
+    return disclosures.joined() + annotations(of: report)
+  }
+
+  private func annotations(of report: TriageReport) -> String {
     report.problems.prefix(Self.maxAnnotations).map { problem in
       let command = problem.level == .note ? "notice" : problem.level.rawValue
       var properties: [String] = []

@@ -24,7 +24,7 @@ package struct JSONRenderer: Sendable {
       "tool": .object(tool(report)),
       "verdict": .string(assessment.verdict.rawValue),
       "headline": .string(report.answer.headline),
-      "summary": .string(assessment.summary),
+      "summary": .string(([assessment.summary] + report.disclosures).joined(separator: " ")),
       "services": .array(assessment.services.map { service($0, errors[$0.name] ?? []) }),
       "incidents": .array(assessment.incidents.flatMap(\.byFault).map(JSONOutages.incident)),
       "causes": .array(
@@ -67,7 +67,7 @@ package struct JSONRenderer: Sendable {
         "enabled": .bool(report.isRedacted),
         "kinds": .object(
           report.redacted.sorted { $0.key < $1.key }.map { ($0.key, .integer($0.value)) }),
-        "notes": .strings(report.notes + report.diffNotes),
+        "notes": .strings(report.disclosures + report.notes + report.diffNotes),
       ]),
     ])
     return object.indented

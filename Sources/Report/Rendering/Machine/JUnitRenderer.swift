@@ -30,6 +30,11 @@ package struct JUnitRenderer: Sendable {
     }
     cases += report.assessment.ruledOut.map { testCase($0.id, "") }
     if cases.isEmpty { cases = [testCase("verdict/\(report.assessment.verdict.rawValue)", "")] }
+    for disclosure in report.disclosures {
+      skipped += 1
+      cases.append(
+        testCase("verdict/limited", "<skipped message=\"\(HTMLText.escaped(disclosure))\"/>"))
+    }
     return """
       <?xml version="1.0" encoding="UTF-8"?>
       <testsuites name="logtriage" tests="\(cases.count)" failures="\(failures)" \

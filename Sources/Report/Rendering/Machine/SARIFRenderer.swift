@@ -19,31 +19,42 @@ package struct SARIFRenderer: Sendable {
     // GitHub refuses a whole file for one result without a location; the run has the verdict too.
     let problems = report.problems.filter { $0.id != Problem.verdictID || !$0.locations.isEmpty }
     let rules = problems.distinct(by: \.id)
+    let run: KeyValuePairs<String, JSONOutput> = [
+      "tool": .members([
+        "driver": .members([
+          "name": .string("logtriage"), "version": .string(report.toolVersion),
+          "rules": .array(rules.map(rule)),
+        ])
+      ]),
+      "columnKind": .string("unicodeCodePoints"),
+      "originalUriBaseIds": .members([
+        "SRCROOT": .members([
+          "description": .members(["text": .string("the folder that was analysed")])
+        ])
+      ]),
+      "results": .array(problems.map { result($0, rules: rules) }),
+      "properties": .members([
+        "verdict": .string(report.assessment.verdict.rawValue),
+        "patterns": .string(report.patternsDigest), "redacted": .bool(report.isRedacted),
+      ]),
+    ]
     return JSONOutput.members([
       "$schema": .string("https://json.schemastore.org/sarif-2.1.0.json"),
       "version": .string("2.1.0"),
-      "runs": .array([
-        .members([
-          "tool": .members([
-            "driver": .members([
-              "name": .string("logtriage"), "version": .string(report.toolVersion),
-              "rules": .array(rules.map(rule)),
-            ])
-          ]),
-          "columnKind": .string("unicodeCodePoints"),
-          "originalUriBaseIds": .members([
-            "SRCROOT": .members([
-              "description": .members(["text": .string("the folder that was analysed")])
-            ])
-          ]),
-          "results": .array(problems.map { result($0, rules: rules) }),
-          "properties": .members([
-            "verdict": .string(report.assessment.verdict.rawValue),
-            "patterns": .string(report.patternsDigest), "redacted": .bool(report.isRedacted),
-          ]),
-        ])
-      ]),
+      "runs": .array([.object(run.map { ($0.key, $0.value) } + invocations(of: report))]),
     ]).indented
+  }
+
+  /// The disclosures, which have no location and so cannot be results.
+  private func invocations(of report: TriageReport) -> [(key: String, value: JSONOutput)] {
+    guard !report.disclosures.isEmpty else { return [] }
+    let notifications = report.disclosures.map { text in
+      JSONOutput.members(["level": "warning", "message": message(text)])
+    }
+    let invocation = JSONOutput.members([
+      "executionSuccessful": .bool(true), "toolConfigurationNotifications": .array(notifications),
+    ])
+    return [("invocations", .array([invocation]))]
   }
 
   private func rule(_ problem: Problem) -> JSONOutput {
@@ -95,7 +106,18 @@ package struct SARIFRenderer: Sendable {
   }
 
   private func message(_ text: String) -> JSONOutput {
-    .members(["text": .string(text.isEmpty ? "(no text)" : text)])
+    .members(["text": .string(text.isEmpty ? "(no text)" : Self.withoutLinks(text))])
+  }
+
+  /// Escapes the brackets of a text that may have a link, `[text](target)`; see section 3.11.6.
+  ///
+  /// Viewers show the backslashes of other texts, so those stay as they are.
+  private static func withoutLinks(_ text: String) -> String {
+    guard text.utf8.contains("](".utf8) else { return text }
+    let escaped = text.utf8.flatMap { byte in
+      "\\[]".utf8.contains(byte) ? [UInt8(ascii: "\\"), byte] : [byte]
+    }
+    return String(decoding: escaped, as: UTF8.self)
   }
 
   /// A relative reference with forward slashes; other bytes than unreserved ones are encoded.

@@ -74,6 +74,7 @@ struct TerminalAnswer {
   /// Whether a caveat follows the verdict at once; the others must not delay a fault's evidence.
   private func limitsVerdict(_ caveat: String) -> Bool {
     answer.faults.isEmpty || caveat == report.selection?.sentence
+      || report.disclosures.contains(caveat)
   }
 
   /// Writes the other faults and errors, and then the notes.

@@ -10,7 +10,7 @@ struct PatternFolders {
   init(_ words: CommandWords, _ commandContext: CommandContext) throws {
     var sources = try PatternSources(
       named: commandContext.environment["LOGTRIAGE_PATTERNS"], adding: words.all("--patterns"))
-    sources.addProjectFolders(of: [])
+    sources.addProjectFolders(of: [], isOwn: { _ in true })
     self.sources = sources
   }
 

@@ -48,13 +48,14 @@ struct IncidentTests {
 
   @Test(arguments: [("container/crashes", true), ("postgres/auth-failed", false)])
   func theComposeFileMayAcceptACrash(id: String, isAccepted: Bool) throws {
-    var stack = MadeStack()
-    stack.add("web")
-    stack.add("job", exit: 1)
-    stack.files["compose.yaml"] =
-      "services:\n  web: {image: shop}\n  job: {image: shop, x-logtriage: {ignore: [\(id)]}}\n"
-    #expect(try stack.verdict() == (isAccepted ? "HEALTHY" : "FAULTY"))
-    #expect(try stack.report().contains("Ignored on request"))
+    let project = try MadeProject(
+      "services:\n  web: {image: 'shop:1'}\n  job: {image: 'shop:1', x-logtriage: {ignore: [\(id)]}}"
+    )
+    try project.add("web")
+    try project.add("job", exit: 1)
+    let report = project.report()
+    #expect(report.hasPrefix(isAccepted ? "HEALTHY" : "FAULTY"), "\(report)")
+    #expect(report.contains("Ignored on request"))
   }
 
   @Test func anUnknownErrorGetsNoCauseInTheAnswer() throws {
