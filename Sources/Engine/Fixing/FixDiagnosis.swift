@@ -35,6 +35,8 @@ package struct FixDiagnosis {
   package var options: [String] = []
   /// A note on an earlier repair that has not ended.
   package var unfinished: String?
+  /// What `x-logtriage` and a sender's rules have done to the result.
+  var disclosures: [String] = []
 
   /// The causes whose steps come from a `.logtriage` folder.
   package var untrusted: Set<String> = []
@@ -161,6 +163,7 @@ extension FixDiagnosis {
     assessment = report.assessment
     let redacted = redacts ? report.redacted(by: &redactor) : report
     (shown, changes) = (redacted.assessment, redacted.changes)
+    disclosures = redacted.disclosures
     problems = reading.outcome.problems
     self.redacts = redacts
     self.reading = reading

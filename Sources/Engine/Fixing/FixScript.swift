@@ -24,7 +24,9 @@ package struct FixScript {
   }
 
   package var text: String {
-    Self.joined(diagnosis.unfinished.map { Self.comment("UNFINISHED: \($0)") } ?? []) + script
+    let unfinished = diagnosis.unfinished.map { Self.comment("UNFINISHED: \($0)") } ?? []
+    let disclosures = diagnosis.disclosures.flatMap { Self.comment("NOTE: \($0)") }
+    return Self.joined(unfinished + disclosures) + script
   }
 
   private var script: String {
@@ -114,7 +116,7 @@ package struct FixScript {
       return ""
     }
     if diagnosis.untrusted.contains(remedy.cause) {
-      return "Not run: these steps come from the project's own rules. Read them first."
+      return "Not run: these steps come from the rules of a .logtriage folder. Read them first."
     }
     if diagnosis.isSafeguard(remedy) {
       let way =

@@ -210,6 +210,7 @@ struct FixSource {
     if isReviewed { reading.reviewRemedies(terminal.environment, isStrict: true) }
     var diagnosis = FixDiagnosis(reading, isRunning: isRunning, redacts: redacts)
     diagnosis.untrusted = knowledge.untrustedCauses(among: diagnosis.assessment.causes)
+      .union(reading.outcome.sendersCauses)
     (diagnosis.accepted, diagnosis.consent) = (accepted, consent)
     diagnosis.options = planOptions + (isRunning ? ruleOptions : [])
     if isReviewed { reading.trackRepair(terminal.environment) }
