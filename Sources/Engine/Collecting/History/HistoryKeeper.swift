@@ -63,7 +63,7 @@ package struct HistoryKeeper {
     else { return true }
     // The secrets are hidden now, while the settings still have them.
     var redactor = Redactor(keeping: reading.outcome.report.meaningfulNames, isNumbered: false)
-    reading.learn(into: &redactor)
+    reading.learnForReport(into: &redactor)
     let report = reading.outcome.report.redacted(by: &redactor)
     let causes = KeptCauses(findings: report.findings, workspace: reading.outcome.workspace)
     let sightings = report.sightings(at: now, keep: causes.keep)

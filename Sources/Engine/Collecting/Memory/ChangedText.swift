@@ -38,19 +38,20 @@ struct ChangedText {
 
   /// The changed words that look like keys; a single value that replaces a key counts as one.
   var keys: [String] {
-    func words(_ text: String) -> Set<Substring> {
-      let lines = text.split(whereSeparator: \.isNewline).filter { !$0.contains("image:") }
-      // The first word of a line names the setting. In a URL, the host is no part of the password.
-      return Set(
-        lines.flatMap { line in
-          let separators = " \t\"'=:,;()[]{}<>" + (line.contains("://") ? "@" : "")
-          return line.split { separators.contains($0) }.dropFirst()
-        })
-    }
-    let (old, new) = (words(former), words(present))
+    let (old, new) = (Set(Self.values(in: former)), Set(Self.values(in: present)))
     let changed = old.symmetricDifference(new).map(String.init).sorted()
     let keys = changed.filter(Redactor.mayBeKey)
     return !keys.isEmpty && changed.count == 2 && old.count == new.count ? changed : keys
+  }
+
+  /// The words of some lines that may be the value of a key.
+  static func values(in text: String) -> [Substring] {
+    let lines = text.split(whereSeparator: \.isNewline).filter { !$0.contains("image:") }
+    // The first word of a line names the setting. In a URL, the host is no part of the password.
+    return lines.flatMap { line in
+      let separators = " \t\"'=:,;()[]{}<>" + (line.contains("://") ? "@" : "")
+      return line.split { separators.contains($0) }.dropFirst()
+    }
   }
 
   // MARK: Data

@@ -20,6 +20,7 @@ final class FileComparison {
     let reverted: ComposeProject?
   }
 
+  let key: HashKey
   private let project: ComposeProject
   private let folder: ProjectFolder
   private var texts: [String: String?] = [:]
@@ -27,6 +28,12 @@ final class FileComparison {
   private var bytesLeft = 1 << 20
   /// The earlier texts that differ, whose secrets a log may still hold.
   private(set) var formerTexts: [String] = []
+  /// The lengths of the secrets that only good states have, by their hashes.
+  private var sealedSecrets: [UInt64: Int] = [:]
+  /// The texts of good states with their unchanged secrets, by path and name.
+  private var opened: [[String]: String] = [:]
+  private lazy var secrets: ProjectSecrets = ProjectSecrets(
+    in: texts.compactMapValues(\.self), of: project, folder.sources(of: project))
   /// The project as the files alone give it, so that the shell's variables make no difference.
   private(set) lazy var written: ComposeProject = load([:])
   private lazy var redactor: Redactor = texts.sorted { $0.key < $1.key }
@@ -45,8 +52,30 @@ final class FileComparison {
   /// Comparing takes quadratic time in the lines between the first and the last change.
   private static let maxComparedLines = 2500
 
-  init(_ project: ComposeProject, _ folder: ProjectFolder) {
-    (self.project, self.folder) = (project, folder)
+  init(_ project: ComposeProject, _ folder: ProjectFolder, key: HashKey = HashKey()) {
+    (self.project, self.folder, self.key) = (project, folder, key)
+  }
+
+  /// The secrets that the earlier texts had and the present ones lack; nil without any.
+  var formerSecrets: HashedSecrets? {
+    sealedSecrets.isEmpty ? nil : HashedSecrets(sealedSecrets, key: key)
+  }
+
+  /// A present text as it is stored; read all files first, since one may name the secret of another.
+  func sealedText(of path: String) -> SealedText? {
+    text(of: path).map { text in secrets.sealed(text, of: path, key: key) }
+  }
+
+  /// The text of a file in a good state, with a seal for each secret that has changed since.
+  func formerText(of path: String, in state: GoodState, _ memory: ProjectMemory) -> String? {
+    guard let name = state.files[path], let stored = memory.texts[name] else { return nil }
+    if let known = opened[[path, name]] { return known }
+    let present = text(of: path) ?? ""
+    guard key.name(of: present) != name else { return present }
+    let former = SealedText(stored).opened(by: present, key: key)
+    sealedSecrets.merge(former.secrets) { first, _ in first }
+    opened[[path, name]] = former.text
+    return former.text
   }
 
   /// The present text of a small text file, as it was when it was first asked for.
@@ -94,6 +123,7 @@ final class FileComparison {
     guard pairs.count <= Self.maxHunks else { return nil }
     redactor.learn(former)
     redactor.learn(present)
+    for seal in SealedText(former).words { redactor.learn(secret: seal) }
     let changed = pairs.map { ChangedText(former: old[$0].joined(), present: new[$1].joined()) }
     for key in changed.flatMap(\.keys) {
       redactor.learn(secret: key)
@@ -108,6 +138,7 @@ final class FileComparison {
       let restoresSecret =
         redactor.credentials(in: undo.former).contains { !Self.holds($0, in: undo.present) }
         || shownOld[gone].contains { $0.hasSuffix(Self.hiddenLine) }
+        || SealedText(undo.former).hasSeals
       return Hunk(
         undo: undo,
         lines: Self.rows(shownOld[gone], isAdded: false)
@@ -119,12 +150,20 @@ final class FileComparison {
     }
   }
 
-  /// Divides adjacent changed lines into separate edits: pairs of settings, or a mistyped line.
+  /// Divides adjacent changed lines into separate edits: pairs of settings, a line with another
+  /// secret, or a mistyped line.
   private static func divided(_ old: ArraySlice<String>, _ new: ArraySlice<String>)
     -> [(old: Range<Int>, new: Range<Int>)]
   {
     if old.count == new.count, new.count <= 4 {
       return zip(old.indices, new.indices).map { ($0..<($0 + 1), $1..<($1 + 1)) }
+    }
+    for gone in old.indices.prefix(maxHunks) {
+      guard let start = SealedText(old[gone]).start, start.contains(where: \.isLetter),
+        let added = new.firstIndex(where: { $0.hasPrefix(start) })
+      else { continue }
+      return divided(old[..<gone], new[..<added]) + [(gone..<(gone + 1), added..<(added + 1))]
+        + divided(old[(gone + 1)...], new[(added + 1)...])
     }
     for gone in old.indices.prefix(maxHunks) {
       let mistyped = new.indices.prefix(maxHunks).first {
@@ -163,13 +202,12 @@ final class FileComparison {
     let bytes = Array(text.utf8)
     let hidden =
       SourcePolicy.isCode(path) ? redactor.redact(file: path, bytes) : redactor.redact(bytes)
-    let redacted = Difference.lines(of: String(decoding: hidden, as: UTF8.self))
-    let sources = folder.sources(of: project)
-    let isSecret = sources.isPrivate(path) || sources.policy.refusal(ofFile: path) == .secret
-    guard !isSecret, redacted.count == lines.count else {
+    let redacted = Difference.lines(
+      of: SealedText(String(decoding: hidden, as: UTF8.self)).showingSeals(as: Self.hiddenLine))
+    guard !folder.sources(of: project).holdsOnlySecrets(path), redacted.count == lines.count else {
       return lines.map { _ in Self.hiddenLine }
     }
-    guard ["users", "passwd"].contains(where: path.hasSuffix) else { return redacted }
+    guard path.listsAccounts else { return redacted }
     return redacted.map {
       "\($0.prefix { $0 != ":" && $0 != "=" && !$0.isWhitespace }) \(Self.hiddenLine)"
     }

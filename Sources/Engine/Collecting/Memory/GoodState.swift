@@ -3,7 +3,7 @@ import Findings
 
 /// The files, image and behaviour of one service at a time when nothing was wrong with it.
 struct GoodState: Codable, Equatable, Sendable {
-  /// A hash of its resolved settings, mounted files and image; equal states have the same.
+  /// A keyed hash of its resolved settings, mounted files and image; equal states have the same.
   var identity: UInt64
   /// The key in `ProjectMemory.texts` of each file, by its path in the project.
   var files: [String: String]
@@ -31,17 +31,21 @@ struct GoodState: Codable, Equatable, Sendable {
 /// The good states of one project's services; one file of the store.
 struct ProjectMemory: Codable, Equatable, Sendable {
   static let schemaPrefix: String = "logtriage.good-states/"
-  static let schema: String = schemaPrefix + "2"
+  static let schema: String = schemaPrefix + "3"
+  /// States that were not used for so many seconds are deleted.
+  static let maxSeconds: Double = 30 * 86_400
   private static let maxStates = 3
   /// A service that never shows work is compared with a state that has lasted so many seconds.
   private static let lastingSeconds = 86_400.0
 
   var schema: String = Self.schema
+  /// That of the key of its hashes.
+  var fingerprint: UInt64?
   var project: String
   var folder: String
   /// The oldest first.
   var services: [String: [GoodState]] = [:]
-  /// The files of all states, each text once.
+  /// The files of all states as ``SealedText``, each text once.
   var texts: [String: String] = [:]
 
   /// The stored form of a present state, and the best state before it.
@@ -83,9 +87,19 @@ struct ProjectMemory: Codable, Equatable, Sendable {
     }
   }
 
+  /// Forgets the states that a proven one has replaced so long ago that they have expired.
+  mutating func dropExpired(at now: Timestamp) {
+    services = services.mapValues { states in
+      let settled = states.lastIndex { state in
+        state.isProven && now.seconds(since: state.firstSeen) > Self.maxSeconds
+      }
+      return Array(states.dropFirst(settled ?? 0))
+    }
+  }
+
   /// Keeps exactly the texts that a state needs.
-  mutating func keepTexts(adding new: [String: String]) {
+  mutating func keepTexts(adding new: [String: SealedText]) {
     let used = Set(services.values.joined().flatMap(\.files.values))
-    texts = texts.merging(new) { $1 }.filter { used.contains($0.key) }
+    texts = texts.merging(new.mapValues(\.text)) { $1 }.filter { used.contains($0.key) }
   }
 }

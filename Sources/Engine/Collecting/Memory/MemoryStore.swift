@@ -4,6 +4,7 @@ import Findings
 import Live
 import LogStream
 import Platform
+import Redaction
 
 /// The folder of good states: one private file for each project, replaced as a whole.
 package struct MemoryStore: Sendable {
@@ -18,8 +19,11 @@ package struct MemoryStore: Sendable {
   private static let maxBytes = 16 << 20
   /// The age in seconds at which a draft is taken for that of a killed run.
   private static let draftSeconds = 60.0
+  /// How a file of the present schema begins, since its keys are sorted.
+  private static let start = Array(#"{"fingerprint":"#.utf8)
 
   package let folder: String
+  let keyFile: KeyFile
   /// One folder may be deployed to several engines.
   private let engine: String
 
@@ -27,6 +31,7 @@ package struct MemoryStore: Sendable {
   package init?(_ environment: [String: String]) {
     guard let state = StateFolder.path(environment) else { return nil }
     folder = state + "/good"
+    keyFile = KeyFile(path: state + "/hash-key")
     engine = EngineLocation.identity(environment)
   }
 
@@ -43,36 +48,85 @@ package struct MemoryStore: Sendable {
     return "\(folder)/\(String(hash, radix: 16)).json"
   }
 
+  /// Reads a file; one with plain secrets is converted.
   func read(_ path: String) -> Reading {
     struct Head: Decodable { var schema: String }
     guard FileSystem.kind(of: path) == .file else { return .missing }
     let data = Data((try? DescriptorSource(path: path).bytes(limit: Self.maxBytes)) ?? [])
-    var memory = try? JSONDecoder().decode(ProjectMemory.self, from: data)
+    let memory = try? JSONDecoder().decode(ProjectMemory.self, from: data)
     let schema = memory?.schema ?? (try? JSONDecoder().decode(Head.self, from: data))?.schema ?? ""
-    if [ProjectMemory.schemaPrefix + "1", ProjectMemory.schema].contains(schema) {
-      memory?.schema = ProjectMemory.schema
-      return memory.map(Reading.memory) ?? .damaged
+    if schema == ProjectMemory.schema { return memory.map(Reading.memory) ?? .damaged }
+    if ProjectMemory.plainSchemas.contains(schema) {
+      return memory.map { plain in .memory(plain.converted(with: keyFile.key())) } ?? .damaged
     }
     return schema.hasPrefix(ProjectMemory.schemaPrefix) ? .laterVersion : .damaged
   }
 
   /// Returns whether the file was written; of two runs at once, the later one stays.
   func write(_ memory: ProjectMemory) -> Bool {
+    guard write(memory, to: path(of: memory)) else { return false }
+    for file in files(ending: ".json").dropFirst(Self.maxProjects) { remove(file.path) }
+    return true
+  }
+
+  private func write(_ memory: ProjectMemory, to path: String) -> Bool {
+    // Nothing could be compared with hashes whose key is not stored.
+    guard memory.fingerprint == keyFile.stored?.fingerprint else { return false }
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = .sortedKeys
     do {
-      let data = try JSONEncoder().encode(memory)
+      let data = try encoder.encode(memory)
       guard data.count <= Self.maxBytes else { return false }
-      try StateFile(path(of: memory)).write(data)
+      try StateFile(path).write(data)
       try FileManager.default.setAttributes([.posixPermissions: 0o700], ofItemAtPath: folder)
     } catch {
       return false
     }
-    let drafts = files(ending: ".new").filter { $0.age > Self.draftSeconds }
-    for file in drafts + files(ending: ".json").dropFirst(Self.maxProjects) { remove(file.path) }
     return true
   }
 
-  /// The projects, the last seen first; a draft may be of any of them.
+  /// Sets the time from which a file's expiry is counted.
+  func noteUse(of path: String, secondsAgo: Double = 0) {
+    try? FileManager.default.setAttributes(
+      [.modificationDate: Date(timeIntervalSinceNow: -secondsAgo)], ofItemAtPath: path)
+  }
+
+  /// Deletes the expired states of all projects, and removes the plain secrets of the others.
+  package func tidy() {
+    for draft in files(ending: ".new") where draft.age > Self.draftSeconds { remove(draft.path) }
+    for (path, age) in files(ending: ".json") {
+      let head = try? FileDescriptor(reading: path, isBlocking: false).contents(limit: 0)
+      if age > ProjectMemory.maxSeconds {
+        remove(path)
+      } else if let head, !head.isEmpty, !head.starts(with: Self.start) {
+        rewrite(path, age: age)
+      }
+    }
+  }
+
+  /// Replaces a file of a plain schema, and empties a damaged one, which may have secrets too.
+  private func rewrite(_ path: String, age: Double) {
+    switch read(path) {
+    case .memory(let memory): guard write(memory, to: path) else { return }
+    case .damaged: try? StateFile(path).write([])
+    case .laterVersion, .missing: return
+    }
+    noteUse(of: path, secondsAgo: age)
+  }
+
+  /// The projects, the last seen first; the key is deleted with the last of them.
   var items: [StateItem] {
+    var items = projects
+    guard FileSystem.kind(of: keyFile.path) != nil else { return items }
+    guard items.count == 1 else {
+      return items + [StateItem("the key for the hashes of secrets", paths: [keyFile.path])]
+    }
+    items[0].paths.append(keyFile.path)
+    return items
+  }
+
+  /// A draft may be of any of them.
+  private var projects: [StateItem] {
     let drafts = files(ending: ".new").map(\.path)
     return files(ending: ".json").map { path, _ in
       guard case .memory(let memory) = read(path) else {

@@ -49,9 +49,12 @@ package struct OwnEdits: Sendable {
   /// Whether repairs after a time have made the whole of a change.
   func contains(_ undo: Difference.Undo, in path: String, since start: Timestamp?) -> Bool {
     let own = Set(entries.filter { $0.time >= start ?? $0.time }.map(\.line))
-    return own.isSuperset(
-      of: hashes(of: undo.present.utf8, in: path, isAdded: true)
-        + hashes(of: undo.former.utf8, in: path, isAdded: false))
+    // A line with a former secret is not known any more.
+    let former = Difference.lines(of: undo.former).filter { !SealedText($0).hasSeals }.joined()
+    let edited =
+      hashes(of: undo.present.utf8, in: path, isAdded: true)
+      + hashes(of: former.utf8, in: path, isAdded: false)
+    return own.isSuperset(of: edited) && (!edited.isEmpty || former == undo.former)
   }
 
   /// Whether a repair has reloaded a file, and nobody has saved that since.

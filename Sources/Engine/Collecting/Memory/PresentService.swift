@@ -52,7 +52,7 @@ struct PresentService {
           .changes.isEmpty
     var keys: [String: String] = [:]
     for file in files where file.role != .built || file.saved <= known?.imageTime ?? now {
-      keys[file.path] = comparison.text(of: file.path).map { String(FNV.hash($0.utf8), radix: 16) }
+      keys[file.path] = comparison.text(of: file.path).map(comparison.key.name(of:))
     }
     let content = container.manifestDigest ?? container.imageID
     let parts =
@@ -60,7 +60,8 @@ struct PresentService {
       + files.filter { $0.role == .mounted }.compactMap { keys[$0.path] }
     let start = container.state.started ?? now
     state = GoodState(
-      identity: FNV.hash(parts.joined(separator: "\n").utf8), files: keys, container: container.id,
+      identity: comparison.key.identity(of: parts.joined(separator: "\n")), files: keys,
+      container: container.id,
       image: container.image, imageID: container.imageID, imageContent: content,
       mounts: container.mounts.filter(\.isWritable).map(\.identity),
       behaviour: UsualActivity(log.filter { $0.time.seconds(since: start) > -1 }, now: now),

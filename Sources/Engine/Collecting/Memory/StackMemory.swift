@@ -4,13 +4,15 @@ import Docker
 import Failures
 import Findings
 import Intake
+import Redaction
 import Rules
 
 /// Compares a running project with its good states, and keeps the present ones once they are judged.
 struct StackMemory: Sendable {
   private(set) var difference = Difference()
-  /// The earlier texts of the changed files, with their secrets.
+  /// The earlier texts of the changed files, and the hashes of the secrets that those lack.
   private(set) var formerTexts: [String] = []
+  private(set) var formerSecrets: HashedSecrets?
   /// The end of each service's log.
   private(set) var logs: [String: RecentLog] = [:]
   /// The good states that had another image, and whether each of their files has been edited since.
@@ -20,12 +22,13 @@ struct StackMemory: Sendable {
   private(set) var unchangedImages: Set<String> = []
   private let packages: [String: ContainerPackages]
   private var store: MemoryStore?
+  private let key: HashKey
   private var memory: ProjectMemory
   private var notes: [String] = []
   private var isWhole = false
-  /// The states of the services that run with the present files, and the texts of those.
+  /// The states of the services that run with the present files, and their texts by key.
   private var present: [String: GoodState] = [:]
-  private var texts: [String: String] = [:]
+  private var texts: [String: SealedText] = [:]
 
   /// For how many seconds behaviour is compared after a change: with work seen, and without.
   private static let trialSeconds = (proven: 900.0, unproven: 86_400.0)
@@ -37,17 +40,19 @@ struct StackMemory: Sendable {
     _ survey: WorkspaceSurvey, _ workspace: Workspace, rules: RuleIndex? = nil,
     now: Timestamp = .systemTime
   ) {
-    memory = ProjectMemory(
-      project: survey.containers.first?.project ?? "", folder: survey.folder.path)
     packages = survey.packages
     store = MemoryStore.active(survey.source.environment)
-    load()
+    key = store?.keyFile.key() ?? HashKey()
+    memory = ProjectMemory(
+      fingerprint: key.fingerprint, project: survey.containers.first?.project ?? "",
+      folder: survey.folder.path)
+    load(now: now)
     for service in survey.services {
       logs[service.name] = survey.container(of: service.name).map { container in
         RecentLog(survey.logs[container.id] ?? [], rules)
       }
     }
-    let comparison = FileComparison(survey.project, survey.folder)
+    let comparison = FileComparison(survey.project, survey.folder, key: key)
     let git = GitHistory(survey.folder, survey.source.environment)
     guard store != nil || git != nil else { return }
     var services = survey.services.compactMap { [logs] service -> PresentService? in
@@ -59,9 +64,12 @@ struct StackMemory: Sendable {
       )
     }
     for service in services {
-      compare(service, git, now: now)
+      compare(service, git, comparison, now: now)
       noteFormerImage(of: service)
-      for (path, key) in service.state.files { texts[key] = comparison.text(of: path) }
+    }
+    for (path, name) in present.values.flatMap(\.files)
+    where store != nil && memory.texts[name] == nil && texts[name] == nil {
+      texts[name] = comparison.sealedText(of: path)
     }
     // A part of a stack does not show whether its clients work.
     let count = survey.ports.containers.count { $0.project == memory.project }
@@ -78,9 +86,13 @@ struct StackMemory: Sendable {
       difference.jobs = services.filter { $0.mayBeJob(by: goodState(of: $0)) }.map(\.name)
     }
     difference.departure = departure(among: services, now: now)
-    formerTexts = comparison.formerTexts
-    for (index, change) in difference.changes.enumerated() where change.undo != nil {
-      if workspace.isLive {
+    (formerTexts, formerSecrets) = (comparison.formerTexts, comparison.formerSecrets)
+    for (index, change) in difference.changes.enumerated() {
+      guard let undo = change.undo else { continue }
+      if SealedText(undo.former).hasSeals {
+        // Without an undo, nothing can write a seal into a file.
+        difference.changes[index].undo = nil
+      } else if workspace.isLive {
         difference.texts[change.shown.name] = comparison.text(of: change.shown.name)
       } else if change.isHidden || change.hold != nil {
         difference.changes[index].undo = nil
@@ -88,10 +100,15 @@ struct StackMemory: Sendable {
     }
   }
 
-  private mutating func load() {
+  private mutating func load(now: Timestamp) {
     guard let path = store?.path(of: memory) else { return }
     switch store?.read(path) {
-    case .memory(let stored): memory = stored
+    case .memory(let stored) where stored.fingerprint != memory.fingerprint:
+      notes = ["the key of \(path) is lost; the next known good configuration replaces that file"]
+    case .memory(let stored):
+      memory = stored
+      memory.dropExpired(at: now)
+      store?.noteUse(of: path)
     case .damaged: notes = ["\(path) is damaged; the next known good configuration replaces it"]
     case .laterVersion:
       (store, notes) = (nil, ["\(path) was written by a later version, and is not used"])
@@ -99,7 +116,9 @@ struct StackMemory: Sendable {
     }
   }
 
-  private mutating func compare(_ service: PresentService, _ git: GitHistory?, now: Timestamp) {
+  private mutating func compare(
+    _ service: PresentService, _ git: GitHistory?, _ comparison: FileComparison, now: Timestamp
+  ) {
     let (same, before) = memory.states(of: service.name, around: service.state.identity)
     var state = service.state
     state.isProven = service.showsWork(of: before)
@@ -124,7 +143,7 @@ struct StackMemory: Sendable {
       same.map({ Self.isOnTrial(since: $0.firstSeen, isProven: $0.isProven, now) }) ?? true
     else { return }
     let changes = service.changes(since: before) { [memory] file in
-      before.files[file.path].flatMap { memory.texts[$0] }.map { ($0, nil) }
+      comparison.formerText(of: file.path, in: before, memory).map { ($0, nil) }
     }
     for var change in changes {
       change.isProven = same?.isProven ?? false

@@ -142,7 +142,7 @@ extension BundleReading {
       let output = try? file.tail(1 << 20, within: EvidenceReader.maxFileBytes)
     else { return }
     var redactor = Redactor()
-    learn(into: &redactor)
+    learnForReport(into: &redactor)
     // A saved log may be older than a build that has succeeded since.
     let path =
       paths.first { path in path.lastPathPart == file.path.lastPathPart } ?? paths.first ?? "-"

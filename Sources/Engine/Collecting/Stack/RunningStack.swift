@@ -92,12 +92,13 @@ package struct RunningStack {
     stack.project = collection.sourceFolder
     stack.formerTexts = collection.privateTexts
     if let viewed = collection.viewed {
-      stack.formerTexts = viewed.formerTexts
+      (stack.formerTexts, stack.formerSecrets) = (viewed.formerTexts, viewed.formerSecrets)
       stack.gaps = viewed.gaps
       stack.mountedLogs = viewed.logFiles.readablePaths
     }
     if let memory = collection.memory {
       stack.formerTexts += memory.formerTexts
+      stack.formerSecrets = memory.formerSecrets
       stack.remember = { memory.remember($0, failing: $1, isWell: $2) }
     }
     return stack

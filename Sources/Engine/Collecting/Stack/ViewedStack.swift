@@ -4,6 +4,7 @@ import EvidenceFiles
 import Findings
 import Intake
 import Live
+import Redaction
 import StackModel
 
 /// What a reader of a stack's logs needs: the logs, the events, and the settings with their secrets.
@@ -12,7 +13,8 @@ import StackModel
 struct ViewedStack {
   let members: [SupportBundle.Member]
   let logFiles: LogFiles.Result
-  let formerTexts: [String]
+  private(set) var formerTexts: [String] = []
+  private(set) var formerSecrets: HashedSecrets?
 
   /// The end of a container's own log that shows whether a file repeats it.
   private static let comparedBytes = 64 << 10
@@ -40,11 +42,10 @@ struct ViewedStack {
     }
     let files = ProjectMembers.all(of: evidence, folder: folder, logs: [])
     if let folder, let project = evidence.writtenProject ?? evidence.described?.project {
-      formerTexts = Self.formerTexts(
+      let compared = Self.comparison(
         of: files.map(\.name), project, named: containers.first?.project ?? "",
         in: ProjectFolder(folder.isEmpty ? "." : folder), source.environment)
-    } else {
-      formerTexts = []
+      (formerTexts, formerSecrets) = (compared.formerTexts, compared.formerSecrets)
     }
     let events = engine.read(for: containers, source.environment)
     logFiles = written.value
@@ -62,25 +63,27 @@ struct ViewedStack {
     return cut + missed.sorted()
   }
 
-  /// The earlier texts of the files, from the good states or else from git; a log may quote them.
-  private static func formerTexts(
+  /// Compares the files with their texts in the good states or else in git, which a log may quote.
+  private static func comparison(
     of paths: [String], _ project: ComposeProject, named name: String, in folder: ProjectFolder,
     _ environment: [String: String]
-  ) -> [String] {
+  ) -> FileComparison {
+    let store = MemoryStore.active(environment)
+    let reading = store.map {
+      $0.read($0.path(of: ProjectMemory(project: name, folder: folder.path)))
+    }
+    let comparison = FileComparison(project, folder, key: store?.keyFile.stored ?? HashKey())
     var earlier: [(path: String, text: String?)] = []
-    if let store = MemoryStore.active(environment),
-      case .memory(let memory) = store.read(
-        store.path(of: ProjectMemory(project: name, folder: folder.path)))
-    {
-      let files = memory.services.values.joined().flatMap(\.files)
-      earlier = files.map { path, key in (path, memory.texts[key]) }
+    if case .memory(let memory) = reading, memory.fingerprint == comparison.key.fingerprint {
+      earlier = memory.services.values.joined().flatMap { state in
+        state.files.keys.map { path in (path, comparison.formerText(of: path, in: state, memory)) }
+      }
     } else if let git = GitHistory(folder, environment) {
       earlier = paths.map { path in (path, git.former(path)?.text) }
     }
-    let comparison = FileComparison(project, folder)
     for case (let path, let text?) in earlier {
       _ = comparison.hunks(of: path, since: text, isSettings: false)
     }
-    return comparison.formerTexts
+    return comparison
   }
 }

@@ -76,6 +76,7 @@ extension Command {
     if words.has("--no-remember") {
       commandContext.terminal.environment[MemoryStore.offVariable] = "1"
     }
+    MemoryStore.active(commandContext.environment)?.tidy()
     if words.has("--no-wait") { commandContext.terminal.environment[StackWait.offVariable] = "1" }
     let writesItself = syntax.options.contains { $0.name == "--output" }
     let path = writesItself ? nil : words["--output"]

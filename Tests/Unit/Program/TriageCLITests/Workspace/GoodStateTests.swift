@@ -272,7 +272,7 @@ struct GoodStateTests {
   }
 
   @Test(arguments: [
-    ("{", "damaged", false), (#"{"schema":"logtriage.good-states/3"}"#, "later", true),
+    ("{", "damaged", false), (#"{"schema":"logtriage.good-states/4"}"#, "later", true),
   ])
   func anUnreadableStoreIsANote(text: String, note: String, isKept: Bool) throws {
     try text.write(toFile: storeFile, atomically: false, encoding: .utf8)
