@@ -150,6 +150,7 @@ package struct SupportBundle {
   private mutating func redactMembers() {
     unredacted = members
     for text in (memory?.formerTexts ?? []) + privateTexts { redactor.learn(text) }
+    redactor.formerSecrets = memory?.formerSecrets
     redactor.keep(inspections.flatMap { container in [container.service, container.name] })
     let values = EnvironmentValues(EvidenceIntake([.collected(original)]))
     values?.learn(into: &redactor)

@@ -77,7 +77,7 @@ extension BundleReading {
     guard isFaulty else { return status }
 
     var redactor = Redactor(keeping: outcome.report.meaningfulNames, isNumbered: false)
-    learn(into: &redactor)
+    learnForReport(into: &redactor)
     var proof = RepairProof(ofIncidentsIn: now)
     proof.redact(by: &redactor)
     stored?.proof.add(proof)

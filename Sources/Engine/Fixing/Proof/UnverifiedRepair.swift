@@ -37,7 +37,7 @@ package struct UnverifiedRepair {
     if result.outcome == .repaired { return store.remove() }
     guard var proof = result.unverified, let reading = diagnosis.reading else { return }
     var redactor = Redactor(keeping: reading.outcome.report.meaningfulNames, isNumbered: false)
-    reading.learn(into: &redactor)
+    reading.learnForReport(into: &redactor)
     proof.redact(by: &redactor)
     let time = reading.outcome.report.identity.time ?? .systemTime
     store.write(
