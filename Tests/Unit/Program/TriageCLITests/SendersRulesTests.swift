@@ -82,9 +82,9 @@ struct SendersRulesTests {
   }
 
   @Test(arguments: formats) func everyFormatNamesTheSendersRules(format: [String]) throws {
-    #expect(!run(format).output.contains("s rules in"))
+    #expect(!run(format + ["--no-project"]).output.contains("s rules in"))
     try folder.write(".logtriage/stale.yaml", Self.advice)
-    #expect(run(format).output.contains("s rules in"))
+    #expect(run(format + ["--no-project"]).output.contains("s rules in"))
   }
 
   private static func projectWithAcceptedCrash() throws -> MadeProject {

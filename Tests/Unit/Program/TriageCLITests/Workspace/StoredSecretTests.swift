@@ -162,9 +162,7 @@ struct StoredSecretTests {
   @Test(arguments: [("inToken73q8Zr2tYb", true), ("inToken73q8Zr2tYc", false)])
   func viewHidesAFormerSecret(word: String, isHidden: Bool) throws {
     try fail(".env", ["inToken73q8Zr2tYb": "other84s7Kd3vXc9m"], log: "got \(word)")
-    let lines = ViewCommand.run(
-      arguments: ["-f", project.path + "/compose.yaml"], terminal: project.terminal
-    ).output
+    let lines = ViewCommand.run(arguments: ["-p", "shop"], terminal: project.terminal).output
     #expect(lines.contains("got ") && lines.contains(word) != isHidden, "\(lines)")
   }
 
