@@ -28,7 +28,9 @@ rules:
     class: data-damaged
     object: '{path}'
     meaning: The list of watches or proxies is truncated.
-    fix: Copy the folder, then restore the JSON file from a backup; changes since the backup are lost. The next line says where the file is invalid.
+    fix: >-
+      Copy the folder, then correct the JSON file where the next line says that it is invalid. Only if that fails,
+      restore a backup; changes since the backup are lost.
     replaces-data: true
     source: dgtlmoon/changedetection.io changedetectionio/__init__.py @fce24780
     examples:
@@ -65,7 +67,9 @@ rules:
     class: data-version
     object: 'update_{number}'
     meaning: A data migration step failed.
-    fix: Read the error below and copy the data folder. Then use the earlier image with the backup from before this step, if the folder has one; changes since the backup are lost.
+    fix: >-
+      Copy the data folder. Remove the reason that the log names, and start again. Only if the migration still fails,
+      use the earlier image with the backup from before this step; changes since the backup are lost.
     source: dgtlmoon/changedetection.io changedetectionio/store/updates.py @fce24780
     examples:
       match:

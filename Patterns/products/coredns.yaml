@@ -8,5 +8,12 @@ rules:
     class: setting-invalid
     object: forward
     meaning: 'Queries loop back to this server: it forwards to itself.'
-    fix: Write a real server in the line forward, for instance forward . 1.1.1.1, not /etc/resolv.conf.
+    fix: >-
+      Write the address of a real server in the line forward, such as your router or a public resolver, not
+      /etc/resolv.conf.
     source: coredns/coredns plugin/loop @4b26cced
+    examples:
+      match:
+        - |
+          coredns-1  | [FATAL] plugin/loop: Loop (127.0.0.1:55953 -> :53) detected for zone ".", see https://coredns.io/plugins/loop#troubleshooting
+          coredns-1 exited with code 1

@@ -491,8 +491,9 @@ rules:
     replaces-data: true
     meaning: A file in the data folder differs from what Elasticsearch wrote.
     fix: >-
-      Stop the node and copy its data folder. Check the disk, and that no other program changes these files. Then
-      restore a snapshot into a new volume, which lacks all later changes, and keep the old volume.
+      Stop the node and copy its data folder. Check the disk, and that no other program changes these files. If other
+      nodes hold a replica of every shard, give this node a new volume and let it copy them. Only otherwise restore a
+      snapshot into a new volume, which lacks all later changes. Keep the old volume.
     source: elastic/docs-content troubleshoot/elasticsearch/corruption-troubleshooting.md @18a1f707
     examples:
       match:

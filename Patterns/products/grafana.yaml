@@ -72,7 +72,9 @@ rules:
     any-program: true
     object: /var/lib/grafana/grafana.db
     meaning: The SQLite file is damaged, usually after a full disk or a hard stop.
-    fix: Stop the container, keep a copy of grafana.db, and restore a backup of it; changes since the backup are lost.
+    fix: >-
+      Stop the container, copy grafana.db, and rescue its rows into a new file with sqlite3's .recover or .dump. Only if
+      that fails, restore a backup; changes since the backup are lost.
     replaces-data: true
     source: grafana/grafana
     examples:

@@ -41,7 +41,9 @@ rules:
     class: data-damaged
     object: config.xml
     meaning: The settings file was truncated.
-    fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost. Deleting the file loses the API key and the login.
+    fix: >-
+      Copy config.xml, then correct its XML. Only if too much is missing, restore it from the Backups folder; changes
+      since the backup are lost. Deleting the file loses the API key and the login.
     replaces-data: true
     source: Lidarr/Lidarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0501e615
     examples:
@@ -66,7 +68,9 @@ rules:
     class: data-damaged
     object: '{file}'
     meaning: The SQLite database is malformed.
-    fix: Stop the container, keep a copy of {file}, and put back the newest database from /config/Backups; changes since the backup are lost.
+    fix: >-
+      Stop the container, copy {file}, and rescue its rows into a new file with sqlite3's .recover or .dump. Only if
+      that fails, put back the newest database from /config/Backups; changes since the backup are lost.
     replaces-data: true
     source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
     examples:
@@ -86,7 +90,9 @@ rules:
     class: data-damaged
     object: lidarr.db
     meaning: The database is locked, damaged or newer; the inner exception tells which.
-    fix: Keep /config off network shares. If the database is malformed, copy it and then restore a backup; changes since the backup are lost.
+    fix: >-
+      Keep /config off network shares. If the database is malformed, copy it, and rescue its rows into a new file with
+      sqlite3's .recover or .dump. Only if that fails, restore a backup; changes since the backup are lost.
     replaces-data: true
     source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
     examples:

@@ -62,7 +62,11 @@ rules:
     class: database-not-prepared
     object: mysql.{table}
     meaning: 'The system tables are missing: the first start was interrupted, or a wrong or half-empty folder is mounted.'
-    fix: 'Look into the volume first. If it holds data of yours, copy it and restore a backup; changes since the backup are lost. If the first start was interrupted, mount a new volume: the image initialises only a folder that has no mysql folder in it.'
+    fix: >-
+      Look into the volume first. If the first start was interrupted, mount a new volume: the image initialises only a
+      folder that has no mysql folder in it. If it holds data of yours, copy it, give the copy the mysql folder of a new
+      server of the same version, and dump your databases from there. Only if that fails, restore a backup; changes
+      since the backup are lost.
     replaces-data: true
     source: AzuraCast/AzuraCast#6307; docker-library/docs mariadb/content.md @c4a9ba41
     examples:
@@ -316,7 +320,6 @@ rules:
       - 'Unsupported redo log format'
       - 'Invalid MySQL server downgrade: Cannot downgrade from'
       - 'Cannot upgrade from {old:word} to {new:word}'
-      - 'created by a newer version of MariaDB'
     fix: >-
       Start the version that wrote the data again and stop it cleanly. Make a dump with it before you change the
       version.
@@ -327,7 +330,6 @@ rules:
         - '2026-01-05 10:00:00 0 [ERROR] InnoDB: Unsupported redo log format. The redo log was created with MariaDB 11.4.2.'
         - '2026-01-05T10:00:00.000000Z 1 [ERROR] [MY-014061] [InnoDB] Invalid MySQL server downgrade: Cannot downgrade from 80400 to 80036.'
         - '2026-01-05T10:00:00.000000Z 1 [ERROR] [MY-014060] [Server] Invalid MySQL server upgrade: Cannot upgrade from 50744 to 80400. Upgrade to next major version is only allowed from the last LTS release'
-        - '2026-01-05 10:00:00 0 [ERROR] InnoDB: The data was created by a newer version of MariaDB'
       no-match:
         - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
 
@@ -574,8 +576,9 @@ rules:
     replaces-data: true
     meaning: The table {table} has a definition file, but InnoDB does not know it, as after its files were replaced in part.
     fix: >-
-      Stop the server and copy the whole data folder. If you need the table, restore a complete backup into a new
-      volume. Only if you do not, move its .frm file out of the data folder.
+      Stop the server and copy the whole data folder. If you need the table and its .ibd file exists, create the table
+      on a new server and bring that file in with IMPORT TABLESPACE. Only if that fails, restore a complete backup into
+      a new volume. If you do not need it, move its .frm file out of the data folder.
     source: mariadb-corporation/mariadb-docs innodb-data-dictionary-troubleshooting.md @97b0d93e
     examples:
       match:

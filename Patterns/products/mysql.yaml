@@ -75,7 +75,9 @@ rules:
     class: data-damaged
     object: ib_logfile0
     meaning: The first start was interrupted, or the log files were deleted after a crash.
-    fix: Copy the data folder, then restore a backup; changes since the backup are lost.
+    fix: >-
+      Copy the data folder. Start the server on the copy with --innodb-force-recovery=6, load a dump of it into a new
+      volume, and check the newest rows. Only if that fails, restore a backup; changes since the backup are lost.
     replaces-data: true
     source: seen in public reports; MySQL 9.5 manual, InnoDB Recovery
     examples:
@@ -302,8 +304,7 @@ rules:
     meaning: An account cannot log in, because its login method is off in MySQL 8.4 and removed in MySQL 9.
     fix: >-
       Copy the data folder first. Then move the account to caching_sha2_password with ALTER USER. If no administrator
-      can log in, MySQL 8.4 allows it again with --mysql-native-password=ON. MySQL 9 does not, and 8.4 cannot open its
-      data: change the accounts in a backup from before the upgrade, in a new volume.
+      can log in, put that statement into a mounted file, and start the server once with --init-file and its path.
     versions: ">=8.4"
     source: ssl/ezXSS#186; MySQL 8.4 manual, What Is New in MySQL 8.4
     examples:
@@ -342,8 +343,9 @@ rules:
     meaning: >-
       The upgrade stopped at a routine, trigger or event whose SQL the new version rejects, such as GROUP BY with DESC.
     fix: >-
-      Copy the data folder first. Restore a backup from before the upgrade into a new volume, with the former version;
-      changes since the backup are lost. There, correct the definition that the line names, and upgrade again.
+      Copy the data folder, and start the former version on the copy. There, correct the definition that the line names.
+      Stop it cleanly, and upgrade the copy. Only if the former version does not start, restore a backup; changes since
+      the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: >-
@@ -359,9 +361,9 @@ rules:
     class: data-version
     meaning: The former version left an XA transaction that is neither committed nor rolled back.
     fix: >-
-      Copy the data folder first. Restore a backup from before the upgrade into a new volume, with the former version;
-      changes since the backup are lost. There, commit or roll back each transaction that XA RECOVER lists, and upgrade
-      again.
+      Copy the data folder, and start the former version on the copy. There, commit or roll back each transaction that
+      XA RECOVER lists. Load a dump of it into a new volume, since the failed upgrade has damaged the folder. Only if
+      that fails, restore a backup; changes since the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: Cloud SQL for MySQL manual, Troubleshooting in-place major version upgrade to MySQL 8.0
@@ -375,8 +377,9 @@ rules:
     object: '{table}'
     meaning: With lower_case_table_names=1, the upgrade to MySQL 8.0 accepts only table names in lower case.
     fix: >-
-      Copy the data folder first. Restore a backup from before the upgrade into a new volume, with the former version;
-      changes since the backup are lost. There, rename such tables to lower case, and upgrade again.
+      Copy the data folder, and start the former version on the copy. There, rename such tables to lower case. Stop it
+      cleanly, and upgrade the copy. Only if the former version does not start, restore a backup; changes since the
+      backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: Cloud SQL for MySQL manual, Troubleshooting in-place major version upgrade to MySQL 8.0
@@ -389,9 +392,9 @@ rules:
     class: data-version
     meaning: A partitioned table uses an engine such as MyISAM, which cannot have partitions since MySQL 8.0.
     fix: >-
-      Copy the data folder first. Restore a backup from before the upgrade into a new volume, with the former version;
-      changes since the backup are lost. There, convert the partitioned tables with ALTER TABLE and ENGINE=InnoDB, and
-      upgrade again.
+      Copy the data folder, and start the former version on the copy. There, convert the partitioned tables with ALTER
+      TABLE and ENGINE=InnoDB. Stop it cleanly, and upgrade the copy. Only if the former version does not start, restore
+      a backup; changes since the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: >-
@@ -407,8 +410,9 @@ rules:
     object: '{table}'
     meaning: The upgrade stopped at a table whose partitions are in a shared tablespace.
     fix: >-
-      Copy the data folder first. Restore a backup from before the upgrade into a new volume, with the former version;
-      changes since the backup are lost. There, move each partition to a file-per-table tablespace, and upgrade again.
+      Copy the data folder, and start the former version on the copy. There, move each partition to a file-per-table
+      tablespace. Stop it cleanly, and upgrade the copy. Only if the former version does not start, restore a backup;
+      changes since the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: mysql/mysql-server share/messages_to_error_log.txt @01388acc
@@ -423,8 +427,9 @@ rules:
     class: data-version
     meaning: The upgrade stopped at a table whose definition differs between its .frm file and InnoDB's dictionary.
     fix: >-
-      Copy the data folder first. Restore a backup from before the upgrade into a new volume, with the former version;
-      changes since the backup are lost. There, dump and reload the table, and upgrade again.
+      Copy the data folder, and start the former version on the copy. There, dump and reload the table. Stop it cleanly,
+      and upgrade the copy. Only if the former version does not start, restore a backup; changes since the backup are
+      lost.
     replaces-data: true
     versions: ">=8.0"
     source: Cloud SQL for MySQL manual, Troubleshooting in-place major version upgrade to MySQL 8.0
@@ -439,8 +444,9 @@ rules:
     object: '{name}'
     meaning: The upgrade stopped at a foreign key whose name has more than 64 characters.
     fix: >-
-      Copy the data folder first. Restore a backup from before the upgrade into a new volume, with the former version;
-      changes since the backup are lost. There, recreate the foreign key with a shorter name, and upgrade again.
+      Copy the data folder, and start the former version on the copy. There, recreate the foreign key with a shorter
+      name. Stop it cleanly, and upgrade the copy. Only if the former version does not start, restore a backup; changes
+      since the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: Cloud SQL for MySQL manual, Troubleshooting in-place major version upgrade to MySQL 8.0
@@ -453,8 +459,8 @@ rules:
     class: data-version
     meaning: An earlier upgrade of this data folder did not finish.
     fix: >-
-      Copy the data folder first. Restore a backup from before the upgrade into a new volume, with the former version;
-      changes since the backup are lost. There, correct what MySQL Shell's upgrade checker reports, and upgrade again.
+      Copy the data folder. On the copy, start the version that began the earlier upgrade, without --upgrade=MINIMAL,
+      and let it finish. Then upgrade the copy. Only if that fails, restore a backup; changes since the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: bitnami/containers#74344; MySQL 8.0 manual, Before You Begin, and Preparing Your Installation for Upgrade

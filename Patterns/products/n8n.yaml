@@ -24,7 +24,9 @@ rules:
     class: data-damaged
     object: '{path}'
     meaning: The settings file is damaged.
-    fix: Copy the damaged file first, because the key in it is needed for the credentials. Then restore it from a backup with the same key.
+    fix: >-
+      Copy the damaged file first, because the key in it is needed for the credentials. Then correct its JSON, keeping
+      that key. Only if the key is gone, restore the file from a backup.
     replaces-data: true
     source: n8n-io/n8n packages/core/src/instance-settings/instance-settings.ts @041638865a3d
     examples:

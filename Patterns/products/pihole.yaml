@@ -13,7 +13,9 @@ rules:
   - match: 'DNS resolution is currently unavailable'
     class: name-not-resolved
     meaning: The container cannot look names up while it loads its lists.
-    fix: 'Give the service an outside resolver only, such as `dns: 1.1.1.1` or your router, since its own DNS server is not running yet.'
+    fix: >-
+      Give the service only an outside resolver under `dns:`, such as your router or a public one, since its own DNS
+      server is not running yet.
     source: seen in public reports
     examples:
       match:

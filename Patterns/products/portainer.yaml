@@ -32,7 +32,9 @@ rules:
     class: data-version
     object: portainer.db
     meaning: The upgrade of the data failed.
-    fix: Copy /data, then restore the backup from /data/backups; changes since the backup are lost. Upgrade in smaller steps.
+    fix: >-
+      Copy /data. Remove the reason that the log names, and start again. Only if the migration still fails, restore the
+      backup from /data/backups and upgrade in smaller steps; changes since the backup are lost.
     replaces-data: true
     source: portainer/portainer api/cmd/portainer/main.go @cc751674
     examples:
@@ -123,8 +125,10 @@ rules:
   - match: 'Failed to validate Origin or Referer'
     class: refused-by-policy
     meaning: The address in the browser differs from the one that Portainer sees, usually behind a proxy, so changes get 403.
-    fix: Make the proxy pass on the Host header. Or, if the origin in the line is your own, add it to --trusted-origins.
-    source: portainer/portainer-docs faqs/troubleshooting/logs-errors-and-debugging @1f34f084; the wording is from its source code
+    fix: >-
+      Make the proxy pass on the Host header. Or, if the origin in the line is your own, add it to --trusted-origins:
+      before 2.41 as a bare host name without scheme and port, and since 2.41 as a URL with its scheme.
+    source: portainer/portainer-docs faqs/troubleshooting/logs-errors-and-debugging @1f34f084; portainer/portainer#12748; portainer/portainer#12751
     examples:
       match:
         - '2026/01/05 10:00AM ERR Failed to validate Origin or Referer | error="origin invalid"'

@@ -156,7 +156,9 @@ rules:
     class: data-damaged
     object: '{path}'
     meaning: 'The folder has files in it, but PG_VERSION is missing: a copy that was not finished, or the wrong folder.'
-    fix: Mount the folder that holds PG_VERSION. If there is none, copy the current folder and then restore a backup; changes since the backup are lost.
+    fix: >-
+      Mount the folder that holds PG_VERSION. If only that file is missing, copy the folder, and give the copy the one
+      from base/1. Only if that fails, restore a backup; changes since the backup are lost.
     replaces-data: true
     source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48
     examples:
@@ -925,13 +927,15 @@ rules:
       - 'database "{database}", SSL on'
     also: [postgres/hba-rejected]
     fix: >-
-      Add a line for this client's network, user and database to pg_hba.conf, with the method scram-sha-256, and
-      reload the server.
+      Add a line for this client's network, user and database to pg_hba.conf, with the method scram-sha-256, and reload
+      the server. The first line that matches decides: if a line with reject refused the client, check whether that is
+      meant, and put the new line above it.
     source: 'postgres/postgres src/backend/libpq/auth.c'
     examples:
       match:
         - '2026-01-05 10:00:00.000 UTC [52] FATAL:  no pg_hba.conf entry for host "172.18.0.4", user "shop", database "shop", SSL encryption'
         - '2026-01-05 10:00:00.000 UTC [52] FATAL:  no pg_hba.conf entry for host "172.18.0.4", user "shop", database "shop", SSL on'
+        - '2026-01-05 10:00:00.000 UTC [52] FATAL:  pg_hba.conf rejects connection for host "172.18.0.4", user "shop", database "shop", SSL encryption'
       no-match:
         - '2026-01-05 10:00:00.000 UTC [52] FATAL:  no pg_hba.conf entry for host "172.18.0.4", user "shop", database "shop", no encryption'
 
@@ -1027,10 +1031,16 @@ rules:
         any-program: true
         object: pg_wal
         meaning: The write-ahead log is damaged or incomplete, typical after a copy of a running database or a full disk.
-        fix: Copy the data folder, then restore a backup. Do not delete files in pg_wal.
+        fix: >-
+          Copy the data folder. If pg_wal was on another mount or its files were moved, put them back. Only if that
+          fails, restore a backup; changes since the backup are lost. Do not delete files in pg_wal.
         replaces-data: true
         source: orioledb/postgres src/backend/access/transam/xlogrecovery.c @6aeb4e48
         examples:
+          match:
+            - |
+              postgres-1  | 2026-01-05 10:00:00.000 UTC [29] PANIC:  could not locate a valid checkpoint record
+              postgres-1 exited with code 1
           no-match:
             - 'could not locate a valid checkpoint record: Permission denied'
       - match: 'invalid primary checkpoint record'

@@ -33,7 +33,9 @@ rules:
     class: data-damaged
     object: config.xml
     meaning: The settings file was truncated.
-    fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost. Deleting the file loses the API key and the login.
+    fix: >-
+      Copy config.xml, then correct its XML. Only if too much is missing, restore it from the Backups folder; changes
+      since the backup are lost. Deleting the file loses the API key and the login.
     replaces-data: true
     source: Radarr/Radarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @1b9662d58
     examples:
@@ -47,7 +49,9 @@ rules:
     class: data-damaged
     object: radarr.db
     meaning: The database is locked, damaged or from a newer version; the inner exception says which.
-    fix: Keep /config off network shares. If the database is malformed, copy it and then restore a backup; changes since the backup are lost.
+    fix: >-
+      Keep /config off network shares. If the database is malformed, copy it, and rescue its rows into a new file with
+      sqlite3's .recover or .dump. Only if that fails, restore a backup; changes since the backup are lost.
     replaces-data: true
     source: Radarr/Radarr src/NzbDrone.Core/Datastore/DbFactory.cs @1b9662d58
     examples:

@@ -20,7 +20,10 @@ rules:
     class: data-damaged
     object: '{file}'
     meaning: The database is damaged, usually on a network disk.
-    fix: Keep a copy of the database, and restore one from /config/Backups; changes since the backup are lost. Keep /config on a local disk.
+    fix: >-
+      Stop the container, copy the database, and rescue its rows into a new file with sqlite3's .recover or .dump. Only
+      if that fails, restore a backup from /config/Backups; changes since the backup are lost. Keep /config on a local
+      disk.
     replaces-data: true
     source: Readarr/Readarr src/NzbDrone.Core/Datastore/DbFactory.cs @4fb62c07
     examples:
@@ -34,7 +37,9 @@ rules:
     class: data-damaged
     object: config.xml
     meaning: The settings file was truncated, often by a full disk.
-    fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost. Deleting the file loses the API key and the login.
+    fix: >-
+      Copy config.xml, then correct its XML. Only if too much is missing, restore it from the Backups folder; changes
+      since the backup are lost. Deleting the file loses the API key and the login.
     replaces-data: true
     source: Readarr/Readarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @4fb62c07
     examples:

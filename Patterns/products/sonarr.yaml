@@ -39,7 +39,9 @@ rules:
     class: data-damaged
     object: config.xml
     meaning: The settings file was truncated, usually by a full disk or a hard stop.
-    fix: Copy config.xml, then restore it from the Backups folder; changes since the backup are lost. Deleting the file loses the API key and the login, not the series.
+    fix: >-
+      Copy config.xml, then correct its XML. Only if too much is missing, restore it from the Backups folder; changes
+      since the backup are lost. Deleting the file loses the API key and the login.
     replaces-data: true
     source: Sonarr/Sonarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @49df353fa
     examples:
@@ -67,7 +69,10 @@ rules:
     class: data-damaged
     object: sonarr.db
     meaning: The database cannot be opened or migrated; the inner exception says whether it is locked, damaged or from a newer version.
-    fix: Stop every other process that uses the file, and keep it off network shares. If it is malformed, copy it and then restore a backup; changes since the backup are lost.
+    fix: >-
+      Stop every other process that uses the file, and keep it off network shares. If it is malformed, copy it, and
+      rescue its rows into a new file with sqlite3's .recover or .dump. Only if that fails, restore a backup; changes
+      since the backup are lost.
     replaces-data: true
     source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/DbFactory.cs @49df353fa
     examples:

@@ -10,7 +10,10 @@ rules:
     class: data-damaged
     object: /app/data/kuma.db
     meaning: The database cannot be opened; the text tells whether it is permissions, a lock or damage.
-    fix: Keep /app/data on a local disk, not on NFS, and make the correct user its owner. If the database is malformed, copy it and then restore a backup; changes since the backup are lost.
+    fix: >-
+      Keep /app/data on a local disk, not on NFS, and make the correct user its owner. If the database is malformed,
+      copy it, and rescue its rows into a new file with sqlite3's .recover or .dump. Only if that fails, restore a
+      backup; changes since the backup are lost.
     replaces-data: true
     source: louislam/uptime-kuma server/server.js @6398a9581
     examples:
@@ -30,7 +33,9 @@ rules:
     class: data-version
     object: kuma.db
     meaning: A schema migration failed.
-    fix: Copy the current data folder, then restore its backup; changes since the backup are lost. Start the old version, then upgrade again.
+    fix: >-
+      Copy the data folder. Remove the reason that the log names, and start again. Only if the migration still fails,
+      restore its backup with the old version; changes since the backup are lost.
     replaces-data: true
     source: louislam/uptime-kuma server/database.js @6398a9581
     examples:

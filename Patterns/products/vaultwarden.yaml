@@ -230,10 +230,12 @@ rules:
           vaultwarden-1 exited with code 1
   - match: 'SMTP {}error: {}No compatible authentication mechanism was found'
     class: protocol-mismatch
-    object: SMTP_HOST
-    meaning: The mail server offers no login method that Vaultwarden supports; it may accept only OAuth2.
-    fix: Use a mail server that accepts a password, or send through a relay that logs in with OAuth2.
-    source: dani-garcia/vaultwarden wiki, SMTP Configuration; src/mail.rs @1.37.2
+    object: SMTP_SECURITY
+    meaning: Vaultwarden tries to log in, but the mail server offers no login on this connection.
+    fix: >-
+      Most mail servers offer a login only over TLS: set SMTP_SECURITY=starttls with port 587, or force_tls with port
+      465. For a relay that takes no login, remove SMTP_USERNAME and SMTP_PASSWORD, also on the admin page.
+    source: dani-garcia/vaultwarden#1892; dani-garcia/vaultwarden#2606; dani-garcia/vaultwarden#6082
     examples:
       match:
         - '[2026-01-05 10:00:00.000][vaultwarden::mail][ERROR] SMTP client error: No compatible authentication mechanism was found'

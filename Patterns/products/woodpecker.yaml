@@ -84,7 +84,10 @@ rules:
   - match: 'could not migrate datastore: {cause}'
     class: data-version
     meaning: The schema could not be brought up to date.
-    fix: Copy the current database, then restore the pre-upgrade backup; changes since the backup are lost. Upgrade through the major versions in order.
+    fix: >-
+      Copy the database. Remove the reason that the log names, and start again. Only if the migration still fails,
+      restore the backup from before the upgrade, and go through the major versions in order; changes since the backup
+      are lost.
     replaces-data: true
     source: woodpecker-ci/woodpecker cmd/server/setup.go @a4cb541b8
     examples:

@@ -43,6 +43,10 @@ remedy:
     POSTGRES_PASSWORD is used only when the data directory is first created. Changing it later has
     no effect. Never delete the volume to apply it.
   steps:
+    - do: >-
+        If the client may connect, add a line for it to pg_hba.conf with the method scram-sha-256, above any line that
+        rejects it, and reload PostgreSQL
+      when: [postgres/hba-rejected]
     - do: 'Give the client the user and password that PostgreSQL has stored'
     - do: 'Recreate {client.service}'
       operation: recreate

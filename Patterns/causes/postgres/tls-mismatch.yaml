@@ -31,7 +31,7 @@ remedy:
       when: [postgres/tls-not-offered]
     - do: >-
         Set sslmode=require in the client. If PostgreSQL has no TLS or still refuses it, add a line for this client to
-        pg_hba.conf with the method scram-sha-256
+        pg_hba.conf with the method scram-sha-256, above any line that rejects it
       unless: [postgres/tls-not-offered]
     - do: 'Recreate {client.service}'
       operation: recreate

@@ -294,8 +294,8 @@ rules:
     title: The SQLite database is damaged
     meaning: Common causes are a network share, a full disk, or a copy made during a write.
     fix: >-
-      Stop the service, and copy the file with its -wal and -shm files. Then restore a backup, or run the .recover
-      command of sqlite3 on the copy.
+      Stop the service, copy the file with its -wal and -shm files, and rescue its rows into a new file with sqlite3's
+      .recover or .dump. Only if that fails, restore a backup; changes since the backup are lost.
     replaces-data: true
     examples:
       match:
@@ -381,8 +381,8 @@ rules:
     title: The SQLite database is damaged
     replaces-data: true
     fix: >-
-      Stop the container, keep a copy of the database file with its -wal file, and restore a backup. Changes since the
-      backup are lost.
+      Stop the container, copy the database file with its -wal file, and rescue its rows into a new file with sqlite3's
+      .recover or .dump. Only if that fails, restore a backup; changes since the backup are lost.
     examples:
       match:
         - 'Error: query failed: database disk image is malformed'
