@@ -92,7 +92,7 @@ extension ContainerOperation {
       guard let invocation else { return nil }
       let options =
         (isForced && invocation.program != .podman ? ["--force-recreate"] : [])
-        + invocation.options(for: image, [service])
+        + invocation.options(for: image, of: service)
       let words =
         prefix + ["up", "-d", "--no-deps"] + options + invocation.scaleOptions(of: [name])
       // Compose adds a provider's variables only if the command names the provider too.
@@ -104,7 +104,8 @@ extension ContainerOperation {
       // Compose scales the dependencies too, whatever it is told about recreating.
       let needed = service.dependencies.subtracting(service.finishedJobs)
       let words =
-        prefix + ["up", "-d", "--no-recreate"] + invocation.options(for: .named, [])
+        prefix + ["up", "-d", "--no-recreate"]
+        + invocation.pullOptions("missing", for: needed.union([name]))
         + invocation.scaleOptions(of: needed.union([name]))
       guard !service.finishedJobs.isEmpty else { return Call(words: words, targets: [name]) }
       // It would also run a finished migration or seed again.
@@ -191,18 +192,31 @@ extension ContainerOperation {
 }
 
 extension ComposeInvocation {
-  /// The options of `up` that decide on pulling and building, against the files' `pull_policy`.
-  func options(for image: ContainerOperation.Image, _ services: [DeployedService]) -> [String] {
-    // In podman-compose, `--pull` takes no value.
-    func pull(_ policy: String) -> [String] { program == .podman ? [] : ["--pull", policy] }
+  /// The options of `up` that decide on pulling and building.
+  func options(for image: ContainerOperation.Image, of service: DeployedService) -> [String] {
+    func pull(_ wanted: String) -> [String] { pullOptions(wanted, for: [service.service]) }
     switch image {
-    case .same: return pull("never") + (services.contains(where: \.isBuilt) ? ["--no-build"] : [])
+    case .same: return pull("never") + (service.isBuilt ? ["--no-build"] : [])
     case .named: return pull("missing")
     case .built: return pull("missing") + ["--build"]
     case .newest:
-      let mayBeBuilt = services.contains { service in service.isBuilt || service.written == nil }
+      let mayBeBuilt = service.isBuilt || service.written == nil
       return pull("always") + (mayBeBuilt ? ["--build"] : [])
     }
+  }
+
+  /// The `--pull` for some services or for all, which pulls nothing that a `pull_policy` forbids.
+  ///
+  /// The option overrides the policies of all services of the command.
+  func pullOptions(_ wanted: String, for services: Set<String>? = nil) -> [String] {
+    // In podman-compose, `--pull` takes no value.
+    guard program != .podman else { return [] }
+    let policies = Set(pullPolicies.filter { services?.contains($0.key) != false }.values)
+    guard !policies.isDisjoint(with: ["never", "build"]) else { return ["--pull", wanted] }
+    // Without the option each service follows its own policy, unless that renews an image unasked.
+    let mayFollowFiles =
+      policies.count > 1 && policies.isSubset(of: ["never", "missing", "if_not_present"])
+    return mayFollowFiles ? [] : ["--pull", "never"]
   }
 
   /// The options of `up` that keep the number of containers, of some services or of all.
@@ -218,6 +232,6 @@ extension DeployedService {
   /// `run` with the options for a passing container of this service alone.
   var composeRun: [String] {
     // Older releases of compose lack `run --pull`, so it is given only where it is needed.
-    ["run", "--rm", "--no-deps", "-T"] + (hasPullPolicy ? ["--pull", "never"] : [])
+    ["run", "--rm", "--no-deps", "-T"] + (pullPolicy == nil ? [] : ["--pull", "never"])
   }
 }

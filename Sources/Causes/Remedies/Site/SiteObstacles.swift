@@ -56,7 +56,7 @@ struct SiteObstacles {
 
   /// podman-compose hands the file's policy to Podman, and has no option that overrides it.
   private func pullByPodmanCompose(_ service: DeployedService) -> Remedy.Obstacle? {
-    guard site.deployer == .podmanCompose, let policy = service.written?.node["pull_policy"]?.text,
+    guard site.deployer == .podmanCompose, let policy = service.pullPolicy,
       !["never", "missing", "if_not_present", "build"].contains(policy)
     else { return nil }
     return Remedy.Obstacle(

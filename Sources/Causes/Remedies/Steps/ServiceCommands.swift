@@ -108,7 +108,7 @@ struct ServiceCommands {
   private func upAll(_ options: [String]) -> String? {
     guard stack.isComposed, !stack.compose.isEmpty else { return nil }
     let invocation = stack.invocation(of: nil)
-    let keeping = invocation.options(for: .named, []) + invocation.scaleOptions()
+    let keeping = invocation.pullOptions("missing") + invocation.scaleOptions()
     return ShellWord.line(stack.compose + ["up", "-d"] + options + keeping)
   }
 

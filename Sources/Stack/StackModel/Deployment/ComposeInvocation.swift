@@ -25,6 +25,8 @@ package struct ComposeInvocation: Hashable, Sendable {
   package var profiles: [String] = []
   /// The number of containers of each service that has more than its file says.
   package var scale: [String: Int] = [:]
+  /// The `pull_policy` of each service of the project; `missing` where its file names none.
+  package var pullPolicies: [String: String] = [:]
   package var program: Program = .compose
   /// Whether names are joined with `_`, as with `--compatibility`; no label says so.
   package var hasOldNames: Bool = false

@@ -111,7 +111,7 @@ package struct DeployedService: Equatable, Sendable {
     (left.service, left.container) == (right.service, right.container)
   }
 
-  package var hasPullPolicy: Bool { written?.node["pull_policy"] != nil }
+  package var pullPolicy: String? { written?.node["pull_policy"]?.text }
   package var hasReadOnlyRoot: Bool {
     written?.isReadOnly?.value ?? inspection?.hasReadOnlyRoot ?? false
   }

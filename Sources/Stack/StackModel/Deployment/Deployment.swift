@@ -31,6 +31,7 @@ package struct Deployment: Equatable, Sendable {
       result.files = [composeFile]
     }
     (result.profiles, result.scale) = (profiles, scale)
+    for other in services { result.pullPolicies[other.service] = other.pullPolicy ?? "missing" }
     return result
   }
 

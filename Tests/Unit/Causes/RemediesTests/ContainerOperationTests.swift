@@ -1,5 +1,6 @@
 @testable import Diagnosis
 @testable import Remedies
+import ComposeFile
 import StackModel
 import Testing
 import YAML
@@ -59,6 +60,45 @@ struct ContainerOperationTests {
       stack.services[0].invocation = ComposeInvocation(files: ["b.yaml"])
     }
     #expect(command == "docker compose -f b.yaml up -d --no-deps --pull never api")
+  }
+
+  /// The `--pull` of an action on api, which depends on db.
+  private static func pull(_ action: ContainerOperation.Action, api: String, db: String) -> String?
+  {
+    let text =
+      "services: {api: {image: a, pull_policy: \(api)}, db: {image: b, pull_policy: \(db)}}"
+    let written = ComposeProject { path in path == "compose.yaml" ? Array(text.utf8) : nil }
+    let command = Self.command(action) { stack in
+      stack.services.append(DeployedService("db"))
+      stack.services[0].dependencies = ["db"]
+      for index in stack.services.indices {
+        stack.services[index].written = written[service: stack.services[index].service]
+      }
+    }
+    return command?.split(separator: " ").drop { word in word != "--pull" }.prefix(2)
+      .joined(separator: " ")
+  }
+
+  @Test(arguments: [ContainerOperation.Image.same, .named, .built, .newest], ["never", "build"])
+  func `Nothing is pulled against the policy`(image: ContainerOperation.Image, policy: String) {
+    #expect(Self.pull(.recreate(image), api: policy, db: "always") == "--pull never")
+  }
+
+  @Test(arguments: [
+    (ContainerOperation.Image.same, "never"), (.named, "missing"), (.newest, "always"),
+  ])
+  func `The policy always renews no image unasked`(image: ContainerOperation.Image, pull: String) {
+    #expect(Self.pull(.recreate(image), api: "always", db: "never") == "--pull \(pull)")
+  }
+
+  @Test(arguments: [
+    ("missing", "never", ""), ("never", "never", "--pull never"),
+    ("always", "never", "--pull never"), ("always", "missing", "--pull missing"),
+  ])
+  func `The policy of a dependency counts where it is started too`(
+    api: String, db: String, pull: String
+  ) {
+    #expect(Self.pull(.create, api: api, db: db) == pull)
   }
 
   @Test(arguments: [(ContainerOperation.Image.same, "--no-build api"), (.built, "--build api")])
