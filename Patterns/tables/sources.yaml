@@ -5,10 +5,24 @@
   words: [py, js, mjs, cjs, jsx, ts, mts, tsx, vue, svelte, astro, java, kt, kts, scala, groovy, go, cs, fs,
     vb, php, rb, rake, erb, rs, swift, c, h, cc, cpp, hpp, ex, exs, erl, lua, pl, dart, r, sh, bash]
 - name: data-endings
-  words: [log, txt, out, err, md, mdx, rst, adoc, csv, tsv, jsonl, ndjson, geojson, ipynb, har, eml, sarif,
-    db, sqlite, sqlite3, rdb, aof, dump, dat, bak, backup, old, orig, tmp, pid, patch, diff, lock, sum, map,
+  words: [log, txt, out, err, md, mdx, rst, adoc, sarif,
+    bak, backup, old, orig, tmp, pid, patch, diff, lock, sum, map,
     tsbuildinfo, snap, pem, crt, cer, csr, pub, asc, gpg, ppk, p8, ovpn, tfstate, tfvars, svg, png, jpg, jpeg,
     gif, webp, ico, pdf, woff, woff2, ttf, mp3, mp4, zip, gz, tgz, tar, jar, class, pyc, so, o, dll, exe]
+# Data too, and of these not even an edited line goes into a bundle.
+- name: record-endings
+  words: [csv, tsv, psv, tab, jsonl, ndjson, geojson, ipynb, har, eml, mbox, vcf, ics, ldif, db, sqlite, sqlite3,
+    rdb, aof, dump, dat, bson, parquet, avro, xls, xlsx, ods, doc, docx, odt, rtf]
+# A mounted file that is not named like configuration, or is JSON, XML or YAML, is data if its name is made of these words.
+- name: record-names
+  words: [customers, contacts, members, employees, patients, students, subscribers, people, persons, orders,
+    invoices, payments, transactions, addresses, records, export, dump, seed, seeds, fixture, fixtures]
+# It is also data if it has one field of the first list, or the same field of the second three times.
+- name: personal-fields
+  words: [iban, ssn, birthdate, birthday, dateofbirth, dob, postcode, postalcode, zipcode, street, cardnumber,
+    accountnumber, salary]
+- name: contact-fields
+  words: [email, phone, firstname, lastname, surname, fullname]
 # Read even where a container keeps its data.
 - name: configuration-endings
   words: [conf, cnf, cfg, ini]

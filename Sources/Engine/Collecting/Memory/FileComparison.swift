@@ -204,7 +204,9 @@ final class FileComparison {
       SourcePolicy.isCode(path) ? redactor.redact(file: path, bytes) : redactor.redact(bytes)
     let redacted = Difference.lines(
       of: SealedText(String(decoding: hidden, as: UTF8.self)).showingSeals(as: Self.hiddenLine))
-    guard !folder.sources(of: project).holdsOnlySecrets(path), redacted.count == lines.count else {
+    guard !folder.sources(of: project).holdsOnlySecrets(path), !DataFiles.isNamedLikeRecords(path),
+      redacted.count == lines.count
+    else {
       return lines.map { _ in Self.hiddenLine }
     }
     guard path.listsAccounts else { return redacted }

@@ -65,12 +65,14 @@ package struct ProjectFile: Sendable {
       || target.split(separator: "/").contains { [".kube", ".ssh", ".aws"].contains($0) }
   }
 
+  static func isNamedLikeLog(_ path: String) -> Bool {
+    [".log", "_log", ".out", ".err", ".jsonl"].contains(where: path.hasSuffix)
+  }
+
   /// Whether a program reads it; a mounted folder may also hold data, and a mounted file be a log.
   var isConfiguration: Bool {
     guard role != .compose, role != .environment, role != .built else { return true }
-    guard ![".log", "_log", ".out", ".err", ".jsonl"].contains(where: path.hasSuffix) else {
-      return false
-    }
+    guard !Self.isNamedLikeLog(path) else { return false }
     return role == .mounted || isSecret || SourcePolicy.isAccountList(path)
       || ConfigurationFile.matches(path) && !path.hasSuffix(".json")
   }

@@ -22,6 +22,7 @@ package struct SourcePolicy {
   private(set) var namedFiles: Set<String> = []
   /// Those of them that may be quoted.
   package private(set) var settings: Set<String> = []
+  private var composeFiles: Set<String> = []
   private var environmentFiles: Set<String> = []
   private var secretFiles: Set<String> = []
   /// The paths that are mounted under the name of a secret; a folder of that name may still hold code.
@@ -37,7 +38,7 @@ package struct SourcePolicy {
   package static let maxFileBytes: Int = 256 << 10
   private static let maxJSONBytes = 32 << 10
   private static let codeEndings = set("code-endings")
-  private static let dataEndings = set("data-endings")
+  private static let dataEndings = set("data-endings").union(DataFiles.recordEndings)
   private static let configurationEndings = set("configuration-endings")
   private static let storageFolders = set("storage-folders")
   private static let dataFolders = storageFolders.union(set("data-folders"))
@@ -51,7 +52,7 @@ package struct SourcePolicy {
   private static let generatedNames = BuiltInPatterns.sourceWords("generated-files")
   private static let openNames = BuiltInPatterns.sourceWords("open-names")
 
-  private static func set(_ name: String) -> Set<String> {
+  static func set(_ name: String) -> Set<String> {
     Set(BuiltInPatterns.sourceWords(name))
   }
 
@@ -60,6 +61,7 @@ package struct SourcePolicy {
     let mounts = project.services.flatMap(\.volumes).compactMap(\.projectSource)
     for file in ProjectFile.all(of: project, paths: mounts) {
       namedFiles.insert(file.path)
+      if file.role == .compose { composeFiles.insert(file.path) }
       if file.role == .environment { environmentFiles.insert(file.path) }
       if file.isSecret {
         secretFiles.insert(file.path)
@@ -135,7 +137,7 @@ package struct SourcePolicy {
   /// Whether a file is written in a programming language.
   package static func isCode(_ path: String) -> Bool { codeEndings.contains(ending(of: path)) }
 
-  private static func ending(of path: String) -> String {
+  static func ending(of path: String) -> String {
     let bytes = path.utf8
     guard
       let mark = bytes.lastIndex(where: { byte in
@@ -169,7 +171,7 @@ package struct SourcePolicy {
     SecretFiles.isSecret(path) || !credentialWords.isDisjoint(with: words(of: path))
   }
 
-  private static func words(of path: String) -> [String] {
+  static func words(of path: String) -> [String] {
     path.lowercased().split(whereSeparator: "/._-".contains).map(String.init)
   }
 
@@ -205,6 +207,17 @@ package struct SourcePolicy {
       || dataMounts.contains(where: path.isWithin) && !Self.configurationEndings.contains(ending)
       || volumes.contains(where: path.isWithin) && ["json", "xml", "html"].contains(ending)
     return isData ? .data : nil
+  }
+
+  /// Whether a mounted file holds what a program works on, and not its settings or its code.
+  package func isDataFile(_ path: String, _ bytes: [UInt8]) -> Bool {
+    let name = (path.lastPathPart ?? "").lowercased()
+    guard !composeFiles.contains(path), !isEnvironment(path), !Self.isCode(path),
+      !Manifest.matches(path), !Self.isOpen(name), !bytes.starts(with: "#!".utf8),
+      !bytes.starts(with: "-----BEGIN ".utf8),
+      !ProjectFile.isNamedLikeLog(path) || path.hasSuffix(".jsonl")
+    else { return false }
+    return Self.dataEndings.contains(Self.ending(of: path)) || DataFiles.holdsRecords(path, bytes)
   }
 
   private static func refusal(ofName path: String) -> Refusal? {
