@@ -54,7 +54,7 @@ package struct LoggedSecrets: Sendable {
     let shape = HarmlessShapes.shape(of: .init(rebasing: text[near.clamped(to: text.indices)]))
     guard !harmless.contains(shape) else { return }
     let bytes = Array(text)
-    let spans = SecretScanner.spans(in: bytes).filter { $0.kind != .email && $0.kind != .user }
+    let spans = SecretScanner.spans(in: bytes).filter { !$0.kind.isPersonal }
     harmless.addScan(of: shape, isClean: spans.isEmpty)
     for span in spans { add(Secret(bytes: Array(bytes[span.range]), kind: span.kind)) }
   }

@@ -23,6 +23,24 @@ package struct Placeholder {
 
   package static func occurs(in text: String) -> Bool { !all(in: Array(text.utf8)).isEmpty }
 
+  /// Whether a whole text is the name of an IP address.
+  package static func isAddress(_ text: some StringProtocol) -> Bool {
+    guard text.utf8.first == UInt8(ascii: "<"), let name = all(in: Array(text.utf8)).first else {
+      return false
+    }
+    return name.kind == .address && name.range.count == text.utf8.count
+  }
+
+  /// The names of IP addresses in a text, each with its port.
+  package static func addresses(in text: String) -> [String] {
+    let bytes = Array(text.utf8)
+    return all(in: bytes).filter { name in name.kind == .address }.map(\.range).map { range in
+      let port = bytes.run(from: range.upperBound + 1, limit: 5, while: \.isDigit)
+      let hasPort = bytes.has(":", at: range.upperBound) && port > range.upperBound + 1
+      return bytes[range.lowerBound..<(hasPort ? port : range.upperBound)].lowercased
+    }
+  }
+
   /// The text with `(hidden)` for each placeholder, and the placeholders that it had.
   package static func masking(_ text: String) -> (text: String, names: [String]) {
     let bytes = Array(text.utf8)

@@ -8,7 +8,11 @@ import Basics
 package struct Redactor: Sendable {
   /// Names of services, nodes and collections, which are not redacted.
   private var names: Set<String>
-  private let hidesAddresses: Bool
+  /// Whether public IP addresses are hidden, as in all that is meant for other people.
+  package var hidesAddresses: Bool { didSet { spans.removeAll() } }
+  /// The networks of the stack's containers, whose addresses stay even in a public range.
+  private var networks: [IPNetwork] = []
+  private static let maxNetworks = 256
   /// Whether the user names in home folders are hidden; set it before the first text.
   package var hidesUsers = true
   /// Whether pseudonyms are numbered per kind.
@@ -55,6 +59,15 @@ package struct Redactor: Sendable {
   /// Adds names that are not redacted.
   package mutating func keep(_ more: some Sequence<String>) {
     names.formUnion(more)
+    spans.removeAll()
+  }
+
+  /// Exempts the addresses of a network of containers, given as `ADDRESS/BITS` or as one address.
+  package mutating func keep(network text: String) {
+    guard let network = IPNetwork(ArraySlice(text.utf8)), network.prefixLength >= 8,
+      networks.count < Self.maxNetworks, PublicAddress.isPublic(network, outside: networks)
+    else { return }
+    networks.append(network)
     spans.removeAll()
   }
 
@@ -178,9 +191,7 @@ package struct Redactor: Sendable {
 
   /// The passwords, keys and tokens of a text; names and addresses are hidden too, but open nothing.
   package func credentials(in text: String) -> Set<String> {
-    let found = matches(in: Array(text.utf8), within: nil).filter {
-      ![.email, .user, .address].contains($0.kind)
-    }
+    let found = matches(in: Array(text.utf8), within: nil).filter { !$0.kind.isPersonal }
     return Set(found.map { String(decoding: $0.secret, as: UTF8.self) })
   }
 
@@ -234,7 +245,7 @@ package struct Redactor: Sendable {
 
   /// The secrets of source code; a secret from another text counts only in strings and comments.
   private func matches(in bytes: [UInt8], asCode code: SourceCode) -> [Match] {
-    let addresses = hidesAddresses ? PublicAddress.spans(in: bytes) : []
+    let addresses = hidesAddresses ? PublicAddress.spans(in: bytes, outside: networks) : []
     let repeated = matches(in: bytes, addresses).filter { match in code.isText(match.range) }
     let own = code.secrets.filter { span in isHidden(span, in: bytes) }
     return Self.merged(Self.matches(of: own, in: bytes) + repeated)
@@ -279,7 +290,8 @@ package struct Redactor: Sendable {
 
   private func spans(in bytes: [UInt8]) -> [SecretSpan] {
     let secrets = SecretScanner.spans(in: bytes).filter { span in isHidden(span, in: bytes) }
-    return hidesAddresses ? SecretSpan.merged(secrets + PublicAddress.spans(in: bytes)) : secrets
+    guard hidesAddresses else { return secrets }
+    return SecretSpan.merged(secrets + PublicAddress.spans(in: bytes, outside: networks))
   }
 
   private func isHidden(_ span: SecretSpan, in bytes: [UInt8]) -> Bool {
@@ -333,7 +345,7 @@ package struct Redactor: Sendable {
     guard kinds[key] == nil, known.secret(of: key) == nil else { return }
     kinds[key] = kind
     if kind == .privateKey { rememberLines(of: key) }
-    guard kind != .user, kind != .email, kind != .address else { return }
+    guard !kind.isPersonal else { return }
     if ![.privateKey, .cookie, .webhook, .card].contains(kind) {
       fragments.add(key, keeping: names)
     }

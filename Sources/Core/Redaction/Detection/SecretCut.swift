@@ -52,7 +52,8 @@ package enum SecretCut {
   }
 
   private static func spans(in bytes: UnsafeRawBufferPointer, _ range: Range<Int>) -> [SecretSpan] {
-    SecretScanner.spans(in: Array(UnsafeRawBufferPointer(rebasing: bytes[range]))).map {
+    let text = Array(UnsafeRawBufferPointer(rebasing: bytes[range]))
+    return (SecretScanner.spans(in: text) + PublicAddress.spans(in: text)).map {
       $0.moved(by: range.lowerBound)
     }
   }

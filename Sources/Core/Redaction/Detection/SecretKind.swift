@@ -23,4 +23,8 @@ package enum SecretKind: String, Sendable {
   case email
   case user
   case address
+  case phone
+
+  /// Whether it identifies somebody, and opens nothing.
+  var isPersonal: Bool { self == .email || self == .user || self == .address || self == .phone }
 }

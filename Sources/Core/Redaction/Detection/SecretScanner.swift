@@ -98,7 +98,9 @@ struct SecretScanner {
     case UInt8(ascii: ":"):
       guard bytes.has("://", at: index) else { return assignment(at: index) }
       return [userInfo(at: index), secretPath(ofURLAt: index)].compactMap { $0 }
-    case UInt8(ascii: "("): return loginArguments(at: index)
+    case UInt8(ascii: "("):
+      return PhoneNumbers.span(in: bytes, at: index).map { [$0] } ?? loginArguments(at: index)
+    case UInt8(ascii: "+"): span = PhoneNumbers.span(in: bytes, at: index)
     case UInt8(ascii: "@"): span = dataSource(at: index) ?? address(at: index)
     case UInt8(ascii: "/"), UInt8(ascii: "\\"): span = home(at: index) ?? secretPath(at: index)
     case UInt8(ascii: "-"): span = pem(at: index) ?? flag(at: index)
@@ -108,6 +110,7 @@ struct SecretScanner {
       span = PasswordHashes.span(in: bytes, at: index) ?? passwordLine(at: index)
     case let byte where byte.isLetter && isWordStart(index): return secrets(atWord: index)
     case let byte where byte.isDigit && isWordStart(index):
+      if let phone = PhoneNumbers.span(in: bytes, at: index) { return [phone] }
       // Addresses, times and versions are full of numbers too short for the other rules.
       if !bytes.at(index + 1).isOne(of: "/"),
         (1...3).contains(where: { !bytes.at(index + $0).isTokenByte })

@@ -160,9 +160,15 @@ extension SecretScanner {
     guard bytes.has("[", at: start) else { return nil }
     var items: [Range<Int>] = []
     var index = start
+    var depth: Int?
     while items.count < 16, index == start || bytes.has(",", at: index),
-      let item = string(at: bytes.run(from: index + 1, limit: 64, while: \.isSpace))
+      case let open = bytes.run(from: index + 1, limit: 64, while: \.isSpace),
+      let item = string(at: open)
     {
+      // A list inside a string may be cut off, and then a quote with fewer escapes is not its own.
+      let escapes = bytes.run(from: open, limit: 8, while: \.isBackslash) - open
+      guard escapes == depth ?? escapes else { break }
+      depth = escapes
       items.append(item.content)
       index = item.end
     }

@@ -1,60 +1,78 @@
 import Basics
 
-/// Finds public IP addresses, which reveal where a stack runs.
+/// Finds public IP addresses, which identify a client or reveal where a stack runs.
 ///
-/// Private, loopback, link-local, shared, documentation and multicast ranges stay: they are what a
-/// diagnosis of containers needs (RFC 6890 and the IANA special-purpose registries).
+/// Private, loopback, link-local, shared and multicast ranges stay: they are what a diagnosis of
+/// containers needs (RFC 6890 and the IANA special-purpose registries).
 enum PublicAddress {
-  /// The public addresses of a text, in order: `from 8.8.8.8:53`, but not `node-8.8.8.8`.
-  static func spans(in bytes: [UInt8]) -> [SecretSpan] {
-    var spans: [SecretSpan] = []
+  private static let local: [IPNetwork] = [
+    "0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12",
+    "192.0.0.0/24", "192.168.0.0/16", "198.18.0.0/15", "224.0.0.0/3",
+    // Of IPv6, only 2000::/3 is global.
+    "::/3", "4000::/2", "8000::/1",
+  ].compactMap { text in IPNetwork(ArraySlice(text.utf8)) }
+
+  /// The public addresses of a text outside some networks, in order, also behind colours and escapes.
+  static func spans(in bytes: [UInt8], outside kept: [IPNetwork] = []) -> [SecretSpan] {
+    let plain = DecodedView(unambiguousEscapesOf: bytes)
+    let decoded = DecodedView(ambiguousEscapesOf: plain?.bytes ?? bytes)
+    let text = decoded?.bytes ?? plain?.bytes ?? bytes
+    return addresses(in: text).compactMap { range, address in
+      guard isPublic(address, outside: kept),
+        !FourPartVersion.stands(at: range, in: text, numbers: address.octets)
+      else { return nil }
+      let inPlain = decoded?.written(range) ?? range
+      return SecretSpan(range: plain?.written(inPlain) ?? inPlain, kind: .address)
+    }
+  }
+
+  static func isPublic(_ address: IPNetwork, outside kept: [IPNetwork]) -> Bool {
+    ![local, kept].joined().contains { network in network.contains(address) }
+  }
+
+  private static func addresses(in bytes: [UInt8]) -> [(Range<Int>, IPNetwork)] {
+    var found: [(Range<Int>, IPNetwork)] = []
     var index = 0
     while index < bytes.count {
-      guard bytes[index].isHexDigit, !bytes.at(index - 1).isNameByte else {
-        index += 1
-        continue
+      let wordEnd = bytes.endOfWord(from: index, with: "")
+      let mayBegin = wordEnd - index <= 4 && bytes[index].isHexDigit
+      if mayBegin,
+        let (end, address) = version4(in: bytes, at: index) ?? version6(in: bytes, at: index)
+      {
+        found.append((index..<end, address))
+        index = end
+      } else {
+        index = wordEnd + 1
       }
-      let end = bytes.run(from: index, limit: 46) { $0.isHexDigit || $0.isOne(of: ".:") }
-      if let length = length(of: bytes[index..<end]) {
-        spans.append(SecretSpan(range: index..<(index + length), kind: .address))
-      }
-      index = max(end, index + 1)
     }
-    return spans
+    return found
   }
 
-  /// How many bytes of a run are a public address; a port behind an IPv4 one does not belong to it.
-  private static func length(of run: ArraySlice<UInt8>) -> Int? {
-    let text = String(decoding: run, as: UTF8.self)
-    if text.count(where: { $0 == "." }) >= 3 {
-      let host = text.prefix { $0 != ":" }
-      let trimmed = host.hasSuffix(".") ? host.dropLast() : host
-      return isPublicVersion4(trimmed) ? trimmed.utf8.count : nil
+  /// Four numbers that are no part of a longer row; a port behind them does not belong to them.
+  private static func version4(in bytes: [UInt8], at start: Int) -> (Int, IPNetwork)? {
+    guard !bytes.has(".", at: start - 1) || !bytes.at(start - 2).isDigit else { return nil }
+    var end = start
+    for part in 0..<4 {
+      guard part == 0 || bytes.has(".", at: end) else { return nil }
+      end = bytes.run(from: part == 0 ? end : end + 1, limit: 3, while: \.isDigit)
     }
-    let trimmed =
-      text.hasSuffix(":") && !text.hasSuffix("::") ? Substring(text.dropLast()) : text[...]
-    return isPublicVersion6(trimmed) ? trimmed.utf8.count : nil
+    guard !bytes.at(end).isAlphanumeric, !bytes.has(".", at: end) || !bytes.at(end + 1).isDigit
+    else { return nil }
+    return IPNetwork(bytes[start..<end]).map { address in (end, address) }
   }
 
-  private static func isPublicVersion4(_ text: Substring) -> Bool {
-    let parts = text.split(separator: ".", omittingEmptySubsequences: false)
-    let numbers = parts.compactMap { UInt8($0) }
-    guard parts.count == 4, numbers.count == 4 else { return false }
-    switch (numbers[0], numbers[1], numbers[2]) {
-    case (0, _, _), (10, _, _), (127, _, _), (224..., _, _): return false
-    case (100, 64...127, _), (169, 254, _), (172, 16...31, _), (192, 168, _): return false
-    case (192, 0, 0), (192, 0, 2), (198, 18...19, _), (198, 51, 100), (203, 0, 113): return false
-    default: return true
+  /// Java and others write a port behind an IPv6 address without brackets.
+  private static func version6(in bytes: [UInt8], at start: Int) -> (Int, IPNetwork)? {
+    guard bytes.has(":", at: start + 4) || bytes.has("::", at: start + 2) else { return nil }
+    let run = bytes.run(from: start, limit: 46) { byte in
+      byte.isHexDigit || byte == UInt8(ascii: ":")
     }
-  }
-
-  /// Whether a text is in 2000::/3 (global unicast) and outside 2001:db8::/32 (documentation).
-  private static func isPublicVersion6(_ text: Substring) -> Bool {
-    let groups = text.split(separator: ":", omittingEmptySubsequences: false)
-    guard (3...9).contains(groups.count), groups.allSatisfy({ $0.utf8.count <= 4 }),
-      text.contains("::") || groups.count == 8, let first = UInt16(groups[0], radix: 16)
-    else { return false }
-    let isDocumentation = first == 0x2001 && UInt16(groups[1], radix: 16) == 0x0db8
-    return (0x2000...0x3fff).contains(first) && !isDocumentation
+    // `ffff` begins no address in `::ffff:93.184.216.34`, and `2a00` none in `::2a00:0:0:1`.
+    guard !bytes.has("::", at: start - 2) else { return nil }
+    let lastColon = bytes[start..<run].lastIndex(of: UInt8(ascii: ":")) ?? run
+    for end in [run, lastColon] where !bytes.at(end).isAlphanumeric {
+      if let address = IPNetwork(bytes[start..<end]) { return (end, address) }
+    }
+    return nil
   }
 }

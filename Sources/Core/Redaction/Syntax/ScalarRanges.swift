@@ -22,12 +22,55 @@ package struct ScalarRanges {
   }
 
   /// The secrets that `scan` finds, each cut to the scalar in which it begins; they may overlap.
+  ///
+  /// A text in JSON is scanned as it was before it was serialised, and marks nothing behind its end.
   func matches(in bytes: [UInt8], scan: ([UInt8]) -> [Redactor.Match]) -> [Redactor.Match] {
+    guard isJSON else { return matches(in: bytes, parts: [bytes.indices], scan: scan) }
+    let texts = ranges.filter { range in Self.isText(range, in: bytes) }
+    let ends = texts.map { text in min(text.upperBound + 1, bytes.count) }
+    let parts = zip([0] + ends, ends + [bytes.count]).map { start, end in start..<end }
+    let own = texts.flatMap { text -> [Redactor.Match] in
+      guard let value = DecodedView(contentOfJSONString: Array(bytes[text])) else { return [] }
+      return scan(value.bytes).map { match in
+        let range = value.written(match.range)
+        let start = text.lowerBound + range.lowerBound
+        return (start..<(start + range.count), match.secret, match.kind)
+      }
+    }
+    return own
+      + matches(in: bytes, parts: parts, scan: scan).filter { match in
+        !isFieldName(match.range, in: bytes)
+      }
+  }
+
+  /// Whether a value has quotes or escapes of its own, or ends where a secret could begin.
+  private static func isText(_ range: Range<Int>, in bytes: [UInt8]) -> Bool {
+    guard !range.isEmpty, !isKey(range, in: bytes) else { return false }
+    return bytes[range.upperBound - 1].isOne(of: ":=[{( ")
+      || bytes[range].contains { byte in byte.isBackslash || byte.isQuote }
+  }
+
+  private static func isKey(_ range: Range<Int>, in bytes: [UInt8]) -> Bool {
+    bytes.has(":", at: bytes.run(from: range.upperBound + 1, limit: 64, while: \.isSpace))
+  }
+
+  /// Whether a range lies in a key that is a plain name; other keys are data, such as an address.
+  private func isFieldName(_ found: Range<Int>, in bytes: [UInt8]) -> Bool {
+    guard let scalar = scalars(from: found.lowerBound).first, scalar.contains(found.lowerBound)
+    else { return false }
+    return Self.isKey(scalar, in: bytes) && scalar.count <= 32
+      && bytes[scalar].allSatisfy { byte in byte.isLetter || byte == UInt8(ascii: "_") }
+  }
+
+  /// Scans each part by itself.
+  private func matches(
+    in bytes: [UInt8], parts: [Range<Int>], scan: ([UInt8]) -> [Redactor.Match]
+  ) -> [Redactor.Match] {
     var matches: [Redactor.Match] = secrets.compactMap { span in
       let value = bytes[span.range]
       return SecretUse(kind: span.kind).hides(value) ? (span.range, value, span.kind) : nil
     }
-    var (pending, starts): ([Range<Int>], Set<Int>) = ([bytes.indices], [])
+    var (pending, starts): ([Range<Int>], Set<Int>) = (parts.reversed(), [])
     var budget = 16 * bytes.count + 1 << 20  // bytes; keeps the time linear
     while let part = pending.popLast() {
       for match in scan(Array(bytes[part])) {
@@ -39,7 +82,8 @@ package struct ScalarRanges {
         let next = kept.first { $0.contains(start) }?.upperBound ?? start + 1
         guard next < found.upperBound, starts.insert(next).inserted else { continue }
         let end = scalars(from: found.upperBound).dropFirst(2).first.map { $0.upperBound + 1 }
-        pending.append(next..<min(end ?? .max, bytes.count))
+        let enclosing = parts[parts.insertionIndex { other in other.upperBound <= next }]
+        pending.append(next..<min(end ?? .max, enclosing.upperBound))
         budget -= pending[pending.count - 1].count
       }
     }

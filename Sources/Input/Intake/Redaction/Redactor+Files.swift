@@ -8,6 +8,7 @@ import YAML
 extension Redactor {
   /// Remembers the secrets of a settings file; of one that is a secret as a whole, every line.
   package mutating func learn(file path: String, _ bytes: [UInt8], isSecret: Bool) {
+    for network in ContainerNetworks.all(inFile: path, bytes) { keep(network: network) }
     learn(bytes, within: ScalarRanges(file: path, bytes))
     // `ENV API_TOKEN value` has no sign between the name and the secret.
     for (name, value) in Dockerfile.isName(path) ? Dockerfile(bytes).assignments : [] {
