@@ -14,7 +14,7 @@ package enum LineKind {
     "Mon Tue Wed Thu Fri Sat Sun Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec AM PM"
       .split(separator: " ").map { Array($0.utf8) })
 
-  /// The kind of a text's first line; UUIDs and words with a digit do not count.
+  /// The kind of a text's first line; UUIDs, names of addresses and words with a digit do not count.
   package static func of(_ whole: ByteText) -> UInt64 {
     let text = whole[0..<maxBytes]
     var hash = FNV.offsetBasis
@@ -25,6 +25,11 @@ package enum LineKind {
       while text.byte(index).isLetter {
         word = FNV.combine(word, UInt64(text.byte(index)))
         index += 1
+      }
+      if index == start, let end = whole.endOfAddressName(at: start), start < text.count {
+        guard end < text.count, text.byte(end) != 0x0A else { return hash }
+        index = end + 1
+        continue
       }
       let hasDigit = text.byte(index).isDigit
       if hasDigit {

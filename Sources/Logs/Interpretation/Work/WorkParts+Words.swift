@@ -95,7 +95,7 @@ extension WorkParts {
             unnamed != nil && (client != nil || word.contains(".")) && line.contains(" HTTP/")
           if !isHost { unnamed = nil }
         }
-      } else if word.byte(0).isDigit {
+      } else if word.byte(0).isDigit || Self.isAddress(word) {
         previous = readNumbers(word, after: before)
       } else if before != .noun, word.count <= 3, line.byte(end) != 0x22 {
         // An arrow or a dash separates nothing, but `"-"` is an empty value.
@@ -134,6 +134,9 @@ extension WorkParts {
     let (isSeparator, colon) = (isSeparator, UInt8(ascii: ":"))
     var start = offset
     while start < line.count, isSeparator[Int(line[start])] || line[start] == colon {
+      if let name = line.endOfAddressName(at: start) {
+        return start..<line.end(from: name) { !isSeparator[Int($0)] }
+      }
       if skipsQuotes, line.hasPrefix(" \"", at: start) {
         start = line.firstIndex(of: 0x22, from: start + 2) ?? line.count
       }
@@ -172,7 +175,7 @@ extension WorkParts {
   }
 
   private static func isAddress(_ word: ByteText) -> Bool {
-    word.byte(0).isDigit && word.count(of: ".") == 3
+    word.byte(0).isDigit && word.count(of: ".") == 3 || word.endOfAddressName(at: 0) != nil
   }
 
   /// A time of day has two colons too, but never two in a row.

@@ -25,7 +25,7 @@ package struct TextHeader {
     } else if first.isLetter {
       found = (isWithinSyslog ? nil : YearlessHeader.syslog(line)) ?? letters(line)
     } else if first == UInt8(ascii: "<") {
-      found = SyslogHeader.parse(line)
+      found = line.endOfAddressName(at: 0) == nil ? SyslogHeader.parse(line) : accessLog(line)
     } else if first == UInt8(ascii: ".") {
       found = afterDots(line)
     } else if first == UInt8(ascii: ":") {

@@ -1,4 +1,5 @@
 import Basics
+import LogStream
 
 /// The forms of the texts that placeholders with a grammar take.
 enum PlaceholderGrammar {
@@ -47,8 +48,12 @@ enum PlaceholderGrammar {
       }
   }
 
-  /// An IPv4 address, or an IPv6 address with or without brackets and zone.
+  /// An IPv4 address, or an IPv6 address with or without brackets and zone; also the name of one.
   static func isAddress(_ text: UnsafeRawBufferPointer) -> Bool {
+    if let name = text.firstIndex(of: UInt8(ascii: "<")) {
+      let closing = text.first == UInt8(ascii: "[") ? 1 : 0
+      return ByteText(text).endOfAddressName(at: name) == text.count - closing
+    }
     guard text.first == UInt8(ascii: "[") else { return isIPv4(text[...]) || isIPv6(text[...]) }
     return text.count > 2 && text.last == UInt8(ascii: "]")
       && isIPv6(text.dropFirst().dropLast())

@@ -20,6 +20,9 @@ package enum PlaceholderKind: String, CaseIterable, Sendable {
     }
   }
 
+  /// Whether it takes `<address-1>` as it takes an IP address, although its bytes lack the brackets.
+  var takesAddressNames: Bool { self == .ip || self == .host || self == .path }
+
   /// The most bytes of text that it takes; nil where the set of bytes alone bounds it.
   ///
   /// Kinds with a grammar need a bound, or checking it at every place would not be linear.

@@ -80,22 +80,23 @@ extension FoldedText {
   /// The word that ends before an index.
   fileprivate func word(before end: Int) -> Range<Int> {
     var last = end
-    while last > 0, !isWord(original[last - 1]) { last -= 1 }
+    while last > 0, !isWord(at: last - 1) { last -= 1 }
     var first = last
-    while first > 0, isWord(original[first - 1]) { first -= 1 }
+    while first > 0, isWord(at: first - 1) { first -= 1 }
     return first..<last
   }
 
   /// The word that begins at or behind an index.
   fileprivate func word(from start: Int) -> Range<Int> {
     var first = start
-    while first < original.count, !isWord(original[first]) { first += 1 }
+    while first < original.count, !isWord(at: first) { first += 1 }
     var last = first
-    while last < original.count, isWord(original[last]) { last += 1 }
+    while last < original.count, isWord(at: last) { last += 1 }
     return first..<last
   }
 
-  private func isWord(_ byte: UInt8) -> Bool {
-    !byte.isBlank && !"\"'`,;()[]{}<>".utf8.contains(byte)
+  private func isWord(at index: Int) -> Bool {
+    !original[index].isBlank && !"\"'`,;()[]{}<>".utf8.contains(original[index])
+      || original.withUnsafeBytes { bytes in ByteText(bytes).isBracketOfAddressName(at: index) }
   }
 }

@@ -85,9 +85,7 @@ struct TemplateSearch {
     let kind = template[0].kind
     if kind == .any || kind == .rest { return match(from: line) }
     for start in line..<max(line, lineEnd) {
-      guard template[0].bytes.contains(text[start]), start == line || isBoundary(start) else {
-        continue
-      }
+      guard endOfUnit(0, at: start) != nil, start == line || isBoundary(start) else { continue }
       if let match = match(from: start) { return match }
     }
     return nil
@@ -196,9 +194,19 @@ struct TemplateSearch {
     }
     let bytes = template[index].bytes
     var end = offset
-    while end < limit, bytes.contains(text[end]) { end += 1 }
+    while end < limit {
+      while end < limit, bytes.contains(text[end]) { end += 1 }
+      guard end < limit, let next = endOfUnit(index, at: end), next <= limit else { break }
+      end = next
+    }
     steps += end - offset
     return end
+  }
+
+  /// The end of the byte, or of the name of an address, that the placeholder can take at an offset.
+  private func endOfUnit(_ index: Int, at offset: Int) -> Int? {
+    if template[index].bytes.contains(text[offset]) { return offset + 1 }
+    return template[index].kind.takesAddressNames ? text.endOfAddressName(at: offset) : nil
   }
 }
 

@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// A token of a message: an offset in the text and what stands there.
@@ -82,13 +83,19 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
     isSpaced = false
   }
 
-  /// Emits a divider, or the variable placeholder `<*>`.
+  /// Emits a divider, or as a variable the placeholder `<*>` or the name of an address.
   private mutating func divider(_ at: Int, _ receiver: inout Receiver) -> Int {
     if text[at] == UInt8(ascii: "<"), byte(at + 1) == UInt8(ascii: "*"),
       byte(at + 2) == UInt8(ascii: ">")
     {
       send(.variable, at..<at + 3, &receiver)
       return at + 3
+    }
+    if let name = text.endOfAddressName(at: at) {
+      let hasPort = byte(name) == UInt8(ascii: ":") && byte(name + 1).isDigit
+      let end = hasPort ? text.end(from: name + 1, while: \.isDigit) : name
+      send(.variable, at..<end, &receiver)
+      return end
     }
     send(.mark, at..<at + 1, &receiver)
     return at + 1

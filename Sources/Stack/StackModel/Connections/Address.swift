@@ -131,7 +131,7 @@ struct Address {
     }
     let sides = text.split(separator: ":", omittingEmptySubsequences: false)
     guard let host = sides.first, !host.isEmpty, host.utf8.count <= 253, sides.count <= 2,
-      host.utf8.allSatisfy({ $0.isAlphanumeric(or: "-._") })
+      host.utf8.allSatisfy({ $0.isAlphanumeric(or: "-._") }) || Placeholder.isAddress(host)
     else { return nil }
     guard sides.count == 2 else { return allowsBareHost ? Address(host: host) : nil }
     return Int(sides[1]).map((1...65_535).contains) == true

@@ -1,3 +1,5 @@
+import Redaction
+
 /// What an address means, without its place in a text.
 package struct Endpoint: Equatable, Sendable {
   /// In lower case, without `jdbc:`; nil for `host:port`.
@@ -40,6 +42,6 @@ extension Endpoint {
   /// Whether the host is a single label, which only the stack's DNS can resolve.
   package var isPlainName: Bool {
     !host.contains(".") && !host.contains(":") && host != "localhost"
-      && host.contains(where: \.isLetter)
+      && host.contains(where: \.isLetter) && !Placeholder.isAddress(host)
   }
 }

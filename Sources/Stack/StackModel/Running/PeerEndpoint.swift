@@ -1,4 +1,5 @@
 import Basics
+import Redaction
 
 /// A host and port as programs write them: `api:5000`, `http://172.18.0.2:5000/x`, `[::]:80`.
 struct PeerEndpoint: Hashable {
@@ -48,7 +49,7 @@ extension PeerEndpoint {
   }
 
   /// Whether the host is an address and no name.
-  var isAddress: Bool { host.contains(":") || isNumeric }
+  var isAddress: Bool { host.contains(":") || isNumeric || Placeholder.isAddress(host) }
 
   private var isNumeric: Bool { !host.isEmpty && host.allSatisfy("0123456789.".contains) }
 

@@ -1,5 +1,6 @@
 import Basics
 import Interpretation
+import Redaction
 
 /// Extracts the objects that a line names: quoted words, paths, addresses, variables, versions.
 enum NamedObjects {
@@ -18,6 +19,7 @@ enum NamedObjects {
       }
     }
     for quoted in quoted(in: text) where isName(quoted) { add(quoted) }
+    for address in Placeholder.addresses(in: text) { add(address[...]) }
     // Each form has a mark, which most words lack.
     let marked = text.utf8.split(whereSeparator: endsWord).filter { word in
       !word.allSatisfy(\.isAlphanumeric)
