@@ -396,8 +396,9 @@
       lists sizes and errors. For an error it quotes the source code around it, and names those
       files.
     - >-
-      If one part fails, the rest is still collected. Secrets are hidden before anything is written.
-      The bundle is then read back and analysed. Only you can read the file.
+      If one part fails, the rest is still collected. Secrets, e-mail addresses, telephone numbers and
+      public IP addresses are hidden before anything is written. Mounted data files, such as CSV, are
+      left out and listed. The bundle is then read back and analysed. Only you can read the file.
   examples:
     - logtriage collect
     - logtriage collect --project shop -o shop.tar.gz
@@ -731,9 +732,9 @@
   summary: print a log or a settings file without its secrets
   discussion:
     - >-
-      Replaces secrets with placeholders such as <password-1>, as in a report. The input is read
-      twice, so a password recognised in one line is also hidden in all other lines. The number of
-      hidden values is printed to standard error.
+      Replaces secrets and personal data with placeholders such as <password-1>, as in a ticket. The
+      input is read twice, so a password recognised in one line is also hidden in all other lines. The
+      number of hidden values is printed to standard error.
     - >-
       Compressed files (gzip, zstd, xz, bzip2) and UTF-16 are written as plain UTF-8. Archives and
       other binary content are refused, and nothing is written.
