@@ -19,7 +19,7 @@ public struct Analyzer: Sendable {
     /// Whether passwords, keys and tokens are replaced by placeholders.
     public var redacts: Bool = true
     /// Whether public IP addresses are replaced, too.
-    public var redactsAddresses: Bool = false
+    public var redactsAddresses: Bool = true
     /// Findings and causes to accept, each as `ID` or `ID@SERVICE`.
     public var ignored: [String] = []
     /// Whether to add the rules of a `.logtriage` folder, as the command line does.

@@ -17,6 +17,7 @@ struct NotificationText {
   /// Hides the secrets of a report as a whole, since a line of a file alone may not show one.
   mutating func redacted(_ report: TriageReport) -> TriageReport {
     redactor.keep(report.meaningfulNames)
+    redactor.hidesAddresses = true
     return report.redacted(by: &redactor)
   }
 

@@ -203,6 +203,9 @@ extension WatchSession {
   private func writeReport(to path: String) {
     if !options.readsInput { evidence.engineInfo = source.program.info }
     conclude()
+    // A file is passed on, and the screen is not.
+    redactor?.hidesAddresses = true
+    defer { redactor?.hidesAddresses = false }
     guard let report else { return }
     do {
       try text(of: report, for: path).writeDefused(to: path)

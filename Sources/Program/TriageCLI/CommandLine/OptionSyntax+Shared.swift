@@ -62,7 +62,7 @@ extension OptionSyntax {
     name: "--no-redact", summary: "do not hide passwords and keys in the report")
 
   static let redactAddresses: OptionSyntax = OptionSyntax(
-    name: "--redact-addresses", summary: "hide public IP addresses too")
+    name: "--redact-addresses", summary: "hide public IP addresses in terminal and JSON output too")
 
   static let redactionMap: OptionSyntax = OptionSyntax(
     name: "--redaction-map", value: .file,

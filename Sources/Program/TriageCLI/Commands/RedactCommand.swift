@@ -15,7 +15,7 @@ enum RedactCommand: Command {
 
   private static let optionSyntax: [OptionSyntax] = [
     OptionSyntax(name: "--output", short: "o", value: .file, summary: "write the output to FILE"),
-    OptionSyntax(name: "--redact-addresses", summary: "hide public IP addresses too"),
+    OptionSyntax(name: "--redact-addresses", summary: "hide public IP addresses (the default)"),
     OptionSyntax(
       name: "--redaction-map", value: .file,
       summary: "save each placeholder and its real value in a new file only you can read"),
@@ -24,7 +24,7 @@ enum RedactCommand: Command {
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let path = words.operands[0]
     let output = words["--output"].flatMap { $0 == "-" ? nil : $0 }
-    var redactor = Redactor(hidesAddresses: words.has("--redact-addresses"))
+    var redactor = Redactor(hidesAddresses: true)
     var held: [UInt8] = []
     var notes: [String] = []
     do {

@@ -11,7 +11,6 @@ struct AskOptions: Sendable {
   let budget: Int
   private let command: String
   private let seconds: Double
-  private let hidesAddresses: Bool
 
   private static let variable = "LOGTRIAGE_ASK"
   private static let defaultSeconds = 300.0
@@ -44,7 +43,6 @@ struct AskOptions: Sendable {
     }
     budget = words["--budget"].flatMap(Int.init) ?? Briefing.defaultBudget
     seconds = words["--ask-timeout"].flatMap(Double.init) ?? Self.defaultSeconds
-    hidesAddresses = words.has("--redact-addresses")
   }
 
   func dialogue(_ terminal: Terminal, isInterrupted: @escaping () -> Bool = { false })
@@ -57,7 +55,7 @@ struct AskOptions: Sendable {
     }
     return ModelDialogue(program) { reading, files, task in
       // `--no-redact` is about the user's own screen, and never about what is sent.
-      var redaction = OutputRedaction(hidesAddresses: hidesAddresses)
+      var redaction = OutputRedaction(hidesAddresses: true)
       redaction.learn(from: reading)
       return reading.prompt(budget: budget, adding: files, extraTask: task, redaction: &redaction)
     }

@@ -101,7 +101,7 @@ struct ToolTarget {
       let repairStatus = live == nil ? nil : bundle.trackRepair(terminal.environment)
       bundle.withholdRecovery(for: repairStatus)
       bundle.outcome.report.noteFolder()
-      var redactor = Redactor(keeping: bundle.outcome.report.meaningfulNames)
+      var redactor = Redactor(keeping: bundle.outcome.report.meaningfulNames, hidesAddresses: true)
       if let salt = terminal.environment[PlaceholderTable.saltVariable] {
         redactor.naming = PlaceholderTable(folder: call.folder.folderPrefix, salt: salt).name
       }

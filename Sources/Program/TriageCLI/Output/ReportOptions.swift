@@ -39,7 +39,10 @@ struct ReportOptions: Sendable {
     }
     width = words["--width"].flatMap(Int.init)
     redacts = !words.has("--no-redact")
-    hidesAddresses = words.has("--redact-addresses")
+    // Only the user's own screen and programs get the addresses of other people.
+    let isFile = words["--output"].map { path in path != "-" } ?? false
+    hidesAddresses =
+      words.has("--redact-addresses") || isFile || ![.terminal, .json].contains(format)
     redactionMap = words["--redaction-map"]
     isReproducible = words.has("--reproducible")
   }
