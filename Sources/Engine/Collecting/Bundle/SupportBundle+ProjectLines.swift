@@ -14,6 +14,34 @@ extension [SupportBundle.Member] {
     return removed.map { member in String(decoding: member.bytes, as: UTF8.self) }
   }
 
+  /// Removes the data files among some members, the rows of SQL scripts, and the edited lines of both.
+  mutating func removeData(among names: Set<String>, by policy: SourcePolicy) -> [SupportBundle
+    .Omission]
+  {
+    var omissions: [SupportBundle.Omission] = []
+    self = compactMap { original in
+      guard names.contains(original.name), !original.isSecret else { return original }
+      if policy.isDataFile(original.name, original.bytes) {
+        omissions.append(.init(name: original.name, reason: .data))
+        return nil
+      }
+      guard let script = DataFiles.withoutRows(original.name, original.bytes) else {
+        return original
+      }
+      omissions.append(.init(name: original.name, reason: .rows))
+      var member = original
+      member.bytes = script
+      return member
+    }
+    let omitted = Set(omissions.map(\.name))
+    updateChanges { change in
+      if omitted.contains(change.name) || DataFiles.isNamedLikeRecords(change.name) {
+        change.lines = []
+      }
+    }
+    return omissions
+  }
+
   /// The members without any line of source code; file names and line numbers stay.
   var withoutSource: [SupportBundle.Member] {
     var members = filter { member in

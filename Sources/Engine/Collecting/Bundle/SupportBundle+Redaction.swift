@@ -6,17 +6,39 @@ extension SupportBundle {
   /// The evidence with its secrets and its folder.
   package var original: CollectedStack {
     var stack = CollectedStack(
-      name: "the stack", members: isRedacted ? unredacted : members, problems: problems)
+      name: "the stack", members: unredacted, problems: problems)
     stack.project = sourceFolder
     return stack
   }
 
-  /// The names of the members that were valid JSON or YAML before redaction, and are not after it.
-  package var damagedMembers: [String] {
-    zip(unredacted, members).filter { before, after in
-      !before.isSecret && ScalarRanges(file: after.name, after.bytes) == nil
-        && ScalarRanges(file: before.name, before.bytes) != nil
-    }.map(\.0.name)
+  /// The names of the members that could be read before redaction, and that a saved bundle lacks or has damaged.
+  package func damagedMembers(in saved: EvidenceIntake) -> [String] {
+    members.compactMap { member in
+      let before = unredacted.first { other in other.name == member.name }
+      guard before?.canBeRead == true else { return nil }
+      var after = member
+      if Member.ownDocuments.keys.contains(member.name) {
+        // A mounted folder may have a file of the same name.
+        let file = saved.files.filter { file in file.path.lastPathPart == member.name }
+          .min { one, other in one.path.count < other.path.count }
+        after.bytes = (try? file?.contents(limit: member.bytes.count + 1).bytes) ?? []
+      }
+      return after.canBeRead ? nil : member.name
+    }
+  }
+}
+
+extension SupportBundle.Member {
+  /// The documents that logtriage writes itself, each with the test of its reader.
+  fileprivate static let ownDocuments: [String: @Sendable ([UInt8]) -> Bool] = [
+    StackHistory.name: { bytes in StackHistory(json: bytes) != nil },
+    Workspace.name: { bytes in Workspace(json: bytes) != nil },
+    ChecksFile.name: { bytes in (try? ChecksFile(json: bytes)) != nil },
+  ]
+
+  /// Whether it is one of those documents and whole, or else has a known syntax.
+  var canBeRead: Bool {
+    Self.ownDocuments[name]?(bytes) ?? (!isSecret && ScalarRanges(file: name, bytes) != nil)
   }
 }
 

@@ -48,15 +48,19 @@ package struct SupportBundle {
   var knowledge: Background<TriageKnowledge>?
 
   package private(set) var members: [Member] = []
-  /// The members as they were read; empty unless the bundle is redacted.
+  /// The members as they were read, with their secrets and their data.
   private(set) var unredacted: [Member] = []
+  /// The mounted files that the members lack, in whole or in part.
+  package private(set) var omissions: [Omission] = []
+  /// Judges the project's files, whose names are given; nil without a project.
+  private var dataFiles: (policy: SourcePolicy, names: Set<String>)?
   private(set) var inspections: [ContainerInspection] = []
   /// Nil without a local project.
   var memory: StackMemory?
   var sourceFolder: LocalProject?
   /// The mounted files that the source policy keeps out of the members.
   private(set) var privateTexts: [String] = []
-  private var redactor = Redactor()
+  private var redactor = Redactor(hidesAddresses: true)
 
   package init(
     _ source: LiveEvidence, choice: ContainerChoice, project: ProjectChoice? = nil, names: [String],
@@ -143,12 +147,18 @@ package struct SupportBundle {
       ?? readStack(chosen, workspace, evidence, engine, listed: all, progress: progress)
     if !names.isEmpty { parts = parts.map { Self.restricted($0, to: chosen) } }
     members = includesSource ? parts : parts.withoutSource
+    unredacted = members
+    if !isTemporary, let dataFiles {
+      omissions += members.removeData(among: dataFiles.names, by: dataFiles.policy)
+    }
     if isRedacted { redactMembers() }
     members.append(Member(name: "manifest.json", bytes: manifest()))
   }
 
   private mutating func redactMembers() {
-    unredacted = members
+    for member in unredacted where omissions.contains(where: { $0.name == member.name }) {
+      redactor.learn(file: member.name, member.bytes, isSecret: false)
+    }
     for text in (memory?.formerTexts ?? []) + privateTexts { redactor.learn(text) }
     redactor.formerSecrets = memory?.formerSecrets
     redactor.keep(inspections.flatMap { container in [container.service, container.name] })
@@ -159,6 +169,7 @@ package struct SupportBundle {
     }
     members = redactor.redact(members: members)
     if let values { members.hide(values, by: &redactor) }
+    omissions = omissions.map { Omission(name: redactor.redact($0.name), reason: $0.reason) }
   }
 
   /// Adds what a briefing quotes of files that are no members, and returns the paths of those.
@@ -232,7 +243,13 @@ package struct SupportBundle {
     var files = ProjectMembers.all(
       of: evidence, folder: self.folder(at: evidence.site), logs: logs.value.map(\.bytes))
     if let local {
+      let found = files.map(\.name)
       privateTexts = files.removePrivateFiles(of: local.folder.sources(of: local.project))
+      omissions = found.filter { name in !files.contains { $0.name == name } }
+        .map { Omission(name: $0, reason: .withheld) }
+    }
+    if !isTemporary, let project = evidence.writtenProject ?? evidence.described?.project {
+      dataFiles = (SourcePolicy(project), Set(files.map(\.name)))
     }
     let texts = Dictionary(zip(chosen.map(\.id), logs.value.map(\.bytes))) { $1 }
     let events = engineMembers.first { $0.name == "events.jsonl" }?.bytes ?? []
@@ -324,6 +341,7 @@ package struct SupportBundle {
     var redacted: [String: Int]?
     var containers: [String]
     var files: [File]
+    var leftOut: [Omission]?
   }
 
   private func manifest() -> [UInt8] {
@@ -334,7 +352,7 @@ package struct SupportBundle {
           Manifest.File(
             name: member.name, bytes: member.bytes.count, problem: member.problem,
             leftOutBytes: member.total.map { max(0, $0 - member.bytes.count) })
-        }))
+        }, leftOut: omissions.isEmpty ? nil : omissions))
   }
 
   private static func json(_ value: some Encodable) -> [UInt8] {

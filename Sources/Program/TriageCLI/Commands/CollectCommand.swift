@@ -128,6 +128,7 @@ enum CollectCommand: Command {
       let list = SanitizedText.line(sources.joined(separator: ", "))
       text += "quotes lines of \(list) (disable with --no-source)\n"
     }
+    for omission in collection.omissions { text += SanitizedText.line(omission.sentence) + "\n" }
     if !collection.leftOut.isEmpty {
       let others = collection.leftOut.sorted { $0.key < $1.key }.map { project, count in
         "\(project.isEmpty ? "no project" : project) (\(count))"
@@ -153,18 +154,30 @@ enum CollectCommand: Command {
   )
     throws -> (damage: [String], warnings: [String])
   {
-    var damage = collection.damagedMembers.map { "hiding secrets has broken the syntax of \($0)" }
-    // What went into a pipe or a device is gone.
-    guard FileSystem.kind(of: path) == .file else { return (damage, []) }
-    let saved = try knowledge.analyze([.path(path)], terminal: terminal).outcome
-    if collection.problems.isEmpty { damage += saved.problems }
+    // What went into a pipe or a device is gone, so the members stand for it.
+    let written = CollectedStack(name: path, members: collection.members, problems: [])
+    let isFile = FileSystem.kind(of: path) == .file
+    let saved = try knowledge.analyze(
+      [isFile ? .path(path) : .collected(written)], terminal: terminal)
+    var damage = collection.damagedMembers(in: saved.intake).map { "\($0) is damaged" }
+    if collection.problems.isEmpty { damage += saved.outcome.problems }
     guard let live else { return (damage, []) }
-    let answers = [live, saved].map(\.report.assessment).map {
-      $0.verdict.rawValue + ($0.causes.first.map { " [\($0.id)]" } ?? "")
+    let warnings = zip(answer(of: live.report), answer(of: saved.outcome.report)).filter {
+      $0 != $1
+    }.map {
+      "the stack \($0), but without its secrets and data the bundle \($1)"
     }
-    let warning =
-      "the stack is \(answers[0]), but without its secrets the bundle reads as \(answers[1])"
-    return (damage, answers[0] == answers[1] ? [] : [warning])
+    return (damage, warnings)
+  }
+
+  /// What a bundle has to agree on with its stack: the verdict with its cause, and the counts.
+  private static func answer(of report: TriageReport) -> [String] {
+    let cause = report.assessment.causes.first.map { " [\($0.id)]" } ?? ""
+    let work = report.errors.work
+    return [
+      "reads as \(report.assessment.verdict.rawValue)\(cause)",
+      "has \(work.map(\.failed).reduce(0, +)) of \(work.map(\.count).reduce(0, +)) requests and jobs failed",
+    ]
   }
 
   /// Compresses a file with gzip and removes it; returns an error message on failure.

@@ -76,7 +76,7 @@ struct RedactedBundleTests {
   @Test(.serialized, arguments: stacks)
   func redactionChangesNeitherVerdictNorFirstCause(folder: String) throws {
     let members = Self.members(of: folder)
-    var redactor = Redactor()
+    var redactor = Redactor(hidesAddresses: true)
     let redacted = redactor.redact(members: members)
     let answers = try [members, redacted].map(Self.answer)
     #expect(answers[0] == answers[1])
@@ -104,6 +104,29 @@ struct RedactedBundleTests {
       Self.redacted([name: form.replacing("%", with: "otter7")]) == [
         form.replacing("%", with: "<password-1>")
       ])
+  }
+
+  @Test(
+    arguments: [#"{\"Cookie\":[\""#, #"{\"Cookie\":[\"sid"#, "password='", "token: ["],
+    ["a.json", "logs/a.log"])
+  func `A text that is cut off marks nothing behind it`(text: String, name: String) {
+    let rest = #","after":[{"number":24,"kind":"error"}]}"#
+    #expect(Self.redacted([name: #"{"text":"\#(text)""# + rest])[0].hasSuffix(rest))
+  }
+
+  @Test(arguments: [("configuration", true), ("ada@example.com", false)])
+  func `Only a key that is data is hidden`(key: String, stays: Bool) {
+    let json = Self.redacted([".env": "PASSWORD=configuration", "a.json": #"{"\#(key)":1}"#])[1]
+    #expect(json.contains(key) == stays)
+  }
+
+  @Test(arguments: [("sightings", true), ("<cookie-1>", false)])
+  func `A document is whole only if its reader takes it`(key: String, isWhole: Bool) {
+    let json = String(decoding: StackHistory().json, as: UTF8.self)
+    let changed = json.replacing("sightings", with: key)
+    let member = Collecting.SupportBundle.Member(
+      name: StackHistory.name, bytes: Array(changed.utf8))
+    #expect(member.canBeRead == isWhole)
   }
 
   @Test func theSpellingsOfAShortSecretHaveOnePlaceholder() {
