@@ -16,6 +16,12 @@ extension ReplicatedCollection {
   /// Nil for a request that is not about the collection.
   mutating func respond(to request: HTTPRequest, path: String, on node: Int) -> HTTPResponse? {
     let body: JSONValue = JSONValue((request.body ?? "").utf8) ?? .null
+    if request.method == .delete, path.hasPrefix("/v1/batch/objects?consistency_level=ALL") {
+      guard path.contains("tenant=a") == hasTenants else {
+        return Self.failure(422, "wrong tenant")
+      }
+      return deleteMatch(of: body, through: node)
+    }
     switch path {
     case "/v1/schema": return Self.success(#"{"classes":[\#(settings)]}"#)
     case "/v1/schema/Article":
@@ -25,10 +31,13 @@ extension ReplicatedCollection {
       let state: String = isSecondTenantActive ? "HOT" : "COLD"
       return Self.success(#"[{"name":"a"},{"name":"b","activityStatus":"\#(state)"}]"#)
     case "/v1/graphql": return respond(toQuery: request.body ?? "", on: node)
+    case "/v1/objects?consistency_level=ALL": return create(body)
     case "/v1/batch/objects?consistency_level=ALL":
       return Self.results((body["objects"]?.elements ?? []).map { write($0) })
     case "/v1/batch/references?consistency_level=ALL":
       return Self.results(body.elements.map { addReference($0) })
+    case _ where path.hasPrefix("/v1/objects/Item/"):
+      return Self.success(#"{"class":"Item","id":"\#(Self.uuid(Self.item))"}"#)
     default: break
     }
     guard path.hasPrefix("/v1/objects") else { return nil }
@@ -40,6 +49,9 @@ extension ReplicatedCollection {
       // Short pages make every comparison cross several of them.
       let page = later.sorted { $0.key < $1.key }.prefix(17).map { object($0.key, $0.value) }
       return Self.success(#"{"objects":[\#(page.joined(separator: ","))]}"#)
+    }
+    if request.method == .put, path.contains("/references/see") {
+      return replaceReferences(of: id, by: body)
     }
     return respond(toObject: id, request, on: node)
   }
@@ -72,7 +84,7 @@ extension ReplicatedCollection {
   {
     if request.method == .delete {
       clock += 1
-      for holder in holders(of: id) { replicas[holder][id] = .deleted(time: clock) }
+      delete(id, at: clock)
       return HTTPResponse(status: 204)
     }
     var asked: Int = node
@@ -124,6 +136,54 @@ extension ReplicatedCollection {
     propagate()
   }
 
+  /// A replica that has deleted the object already keeps its own time.
+  private mutating func delete(_ id: Int, at time: Int?) {
+    for holder in holders(of: id) where replicas[holder][id]?.content != nil {
+      replicas[holder][id] = .deleted(time: time)
+    }
+  }
+
+  /// A batch delete of one id matches only what the asked node lists.
+  private mutating func deleteMatch(of body: JSONValue, through node: Int) -> HTTPResponse {
+    let id: Int = Self.id(body["match"]?["where"]?["valueText"]?.string ?? "") ?? 0
+    let matches: Int = listing(on: node)[id] == nil ? 0 : 1
+    if matches > 0 { delete(id, at: body["deletionTimeUnixMilli"]?.integer) }
+    return Self.success(#"{"results":{"failed":0,"matches":\#(matches),"successful":\#(matches)}}"#)
+  }
+
+  private static func target(of beacon: JSONValue?) -> Int? {
+    beacon?.string?.split(separator: "/").last.flatMap(id)
+  }
+
+  /// The server checks each target by a read at the level of the write; returns why it refuses.
+  private mutating func refusal(ofTargets targets: [Int]) -> String? {
+    for target in targets where target != Self.item {
+      guard repair(target) else { return "invalid cref: \(Self.conflict)" }
+      if listing(on: 0)[target] == nil { return "no object with id \(Self.uuid(target)) found" }
+    }
+    return nil
+  }
+
+  /// No change of a reference list makes the server compute a centroid.
+  private mutating func replaceReferences(of id: Int, by list: JSONValue) -> HTTPResponse {
+    guard var content = listing(on: 0)[id]?.content else { return HTTPResponse(status: 404) }
+    content.references = list.elements.compactMap { Self.target(of: $0["beacon"]) }
+    if let reason = refusal(ofTargets: content.references) { return Self.failure(422, reason) }
+    clock += 1
+    for node in holders(of: id) { store(.object(time: clock, content), as: id, on: node) }
+    return Self.success("")
+  }
+
+  /// The test for an existing id is a read at the level of the write.
+  private mutating func create(_ object: JSONValue) -> HTTPResponse {
+    let id: Int = Self.id(object["id"]?.string ?? "") ?? 0
+    guard repair(id) else { return Self.failure(500, Self.conflict) }
+    guard listing(on: 0)[id] == nil else {
+      return Self.failure(422, "id '\(Self.uuid(id))' already exists")
+    }
+    return write(object).map { Self.failure(422, $0) } ?? Self.success(object.line)
+  }
+
   /// Returns why the object is rejected.
   private mutating func write(_ object: JSONValue) -> String? {
     guard let id = Self.id(object["id"]?.string ?? ""),
@@ -131,17 +191,14 @@ extension ReplicatedCollection {
       object["tenant"]?.string == (hasTenants ? "a" : nil)
     else { return "invalid object" }
     let references: [Int] = (object["properties"]?["see"]?.elements ?? []).compactMap { reference in
-      Self.id((reference["beacon"]?.string ?? "").text(after: "/Article/"))
+      Self.target(of: reference["beacon"])
     }
-    for target in references {
-      guard repair(target), listing(on: 0)[target] != nil else {
-        return "invalid cref: \(Self.conflict)"
-      }
-    }
-    let vector: JSONValue? = hasNamedVectors ? object["vectors"]?["title"] : object["vector"]
+    if let reason = refusal(ofTargets: references) { return reason }
+    let given: JSONValue? = hasNamedVectors ? object["vectors"]?["title"] : object["vector"]
     let content = Content(
-      value: value, vector: vector?.elements.first?.integer, references: references,
-      hash: object["properties"]?["file"]?.integer.map { $0 * 31 })
+      value: value, vector: vector(given: given?.elements.first?.integer, references: references),
+      references: references, hash: object["properties"]?["file"]?.integer.map { $0 * 31 },
+      extra: object["properties"]?["extra"]?.integer)
     clock += 1
     for node in holders(of: id) { store(.object(time: clock, content), as: id, on: node) }
     return nil
@@ -150,11 +207,13 @@ extension ReplicatedCollection {
   /// Only with tenants must the target exist.
   private mutating func addReference(_ item: JSONValue) -> String? {
     guard let id = Self.id((item["from"]?.string ?? "").text(after: "/Article/")),
-      let target = Self.id((item["to"]?.string ?? "").text(after: "/Article/")),
+      let target = Self.target(of: item["to"]),
       var content = listing(on: 0)[id]?.content,
       item["tenant"]?.string == (hasTenants ? "a" : nil)
     else { return "invalid reference" }
-    if hasTenants, listing(on: 0)[target] == nil { return "target: object not found" }
+    if hasTenants, target != Self.item, listing(on: 0)[target] == nil {
+      return "target: object not found"
+    }
     content.references.append(target)
     clock += 1
     for node in holders(of: id) { store(.object(time: clock, content), as: id, on: node) }
@@ -164,10 +223,14 @@ extension ReplicatedCollection {
   // MARK: Bodies
 
   private var settings: String {
-    let vectors: String = hasNamedVectors ? #""vectorConfig":{"title":{},"body":{}},"# : ""
+    let named: String = hasCentroid ? #"{"vectorizer":{"ref2vec-centroid":{}}}"# : "{}"
+    let unnamed: String = hasCentroid ? #""vectorizer":"ref2vec-centroid","# : ""
+    let vectors: String =
+      hasNamedVectors ? #""vectorConfig":{"title":\#(named),"body":\#(named)},"# : unnamed
     return """
       {"class":"Article","multiTenancyConfig":{"enabled":\(hasTenants)},\(vectors)"properties":[\
-      {"name":"value","dataType":["int"]},{"name":"see","dataType":["Article"]},\
+      {"name":"value","dataType":["int"]},{"name":"see","dataType":["Article","Item"]},\
+      {"name":"extra","dataType":["int"]},\
       {"name":"file","dataType":["blobHash"]}],"replicationConfig":\
       {"asyncEnabled":\(isAsync),"deletionStrategy":"\(strategy)","factor":\(factor)}}
       """
@@ -177,8 +240,10 @@ extension ReplicatedCollection {
     guard let content = entry.content else { return "null" }
     var properties: [String] = [#""value":\#(content.value)"#]
     if let hash = content.hash { properties.append(#""file":"\#(hash)""#) }
+    if let extra = content.extra { properties.append(#""extra":\#(extra)"#) }
     let beacons: [String] = content.references.map { target in
-      #"{"beacon":"weaviate://localhost/Article/\#(Self.uuid(target))"}"#
+      let collection: String = target == Self.item ? "Item" : "Article"
+      return #"{"beacon":"weaviate://localhost/\#(collection)/\#(Self.uuid(target))"}"#
     }
     if !beacons.isEmpty { properties.append(#""see":[\#(beacons.joined(separator: ","))]"#) }
     var members: [String] = [

@@ -16,6 +16,8 @@ struct ReplicatedCollection {
     var skipsUnchangedWrites: Bool { self != .v39 }
     /// Whether a node that is asked about a shard which it lacks makes an empty one.
     var createsAskedShard: Bool { self == .v27 || self == .v32 }
+    /// Whether a search above ONE repairs a replica with only the selected properties.
+    var leavesPartialObjects: Bool { self != .v39 }
   }
 
   struct Content: Equatable {
@@ -25,6 +27,8 @@ struct ReplicatedCollection {
     var references: [Int] = []
     /// A `blobHash`; each write hashes it again.
     var hash: Int?
+    /// A property that no search selects.
+    var extra: Int?
   }
 
   enum Entry: Equatable {
@@ -48,6 +52,9 @@ struct ReplicatedCollection {
   static let timeBased: String = "TimeBasedResolution"
   static let strategies: [String] = [timeBased, manual, "DeleteOnConflict"]
 
+  /// An object of the collection `Item`, which always exists.
+  static let item: Int = 999
+
   var release: Release = .v32
   var factor: Int = 3
   var strategy: String = timeBased
@@ -55,6 +62,8 @@ struct ReplicatedCollection {
   var hasGraphQL: Bool = true
   var hasNamedVectors: Bool = false
   var hasHashes: Bool = false
+  /// Whether `ref2vec-centroid` computes the vectors; an object then refers to `item` by default.
+  var hasCentroid: Bool = false
   /// With tenants, `a` has the objects, and `b` has none.
   var hasTenants: Bool = false
   var isSecondTenantActive: Bool = false
@@ -98,14 +107,22 @@ struct ReplicatedCollection {
   ) {
     for id in ids {
       clock += 1
+      let targets: [Int] = hasCentroid && references.isEmpty ? [Self.item] : references
       let content = Content(
-        value: clock, vector: clock, references: references, hash: hasHashes ? clock : nil)
+        value: clock, vector: vector(given: clock, references: targets), references: targets,
+        hash: hasHashes ? clock : nil, extra: clock)
       let entry: Entry =
         change == .write
         ? .object(time: clock, content) : .deleted(time: change == .delete ? clock : nil)
       acknowledged[id] = entry.content
       for node in holders(of: id) where node != absent { replicas[node][id] = entry }
     }
+  }
+
+  /// The vector of an object that is written whole; a centroid ignores the given one.
+  func vector(given: Int?, references: [Int]) -> Int? {
+    guard hasCentroid else { return given }
+    return references.isEmpty ? nil : references.reduce(0, +)
   }
 
   mutating func store(_ entry: Entry?, as id: Int, on node: Int) {
@@ -118,24 +135,57 @@ struct ReplicatedCollection {
     return entries.contains { $0.content == nil } && entries.contains { $0.content != nil }
   }
 
-  /// Does what a read above ONE does; returns false on an unresolved conflict.
+  /// Does what a read above ONE does to all replicas, or some; false on an unresolved conflict.
   @discardableResult
-  mutating func repair(_ id: Int, erasingVectors: Bool = false) -> Bool {
-    let entries: [Entry] = replicas.compactMap { $0[id] }
+  mutating func repair(_ id: Int, on asked: [Int]? = nil, erasingVectors: Bool = false) -> Bool {
+    let nodes: [Int] = asked ?? holders(of: id)
+    let entries: [Entry] = nodes.compactMap { replicas[$0][id] }
     guard let newest = entries.max(by: { $0.time < $1.time }) else { return true }
     var winner: Entry = newest
-    if isConflict(id) {
+    // Deletes with different times are a conflict too.
+    if entries.contains(where: { $0.content == nil }), entries.contains(where: { $0 != newest }) {
       if appliedStrategy == Self.manual { return false }
       if appliedStrategy != Self.timeBased { winner = .deleted(time: clock) }
+      // That strategy hides different times, and leaves them as they are.
+      if entries.allSatisfy({ $0.content == nil }) { return true }
     }
     if erasingVectors, var content = winner.content {
       content.vector = nil
       winner = .object(time: winner.time, content)
     }
-    for node in holders(of: id) where replicas[node][id] != newest || winner.content == nil {
+    for node in nodes where replicas[node][id]?.time != newest.time || winner.content == nil {
       store(winner, as: id, on: node)
     }
     return true
+  }
+
+  /// A client reads an id at QUORUM through a node; false if it gets 500.
+  @discardableResult
+  mutating func read(_ id: Int, through node: Int, without absent: Set<Int> = []) -> Bool {
+    guard let nodes = quorum(of: id, through: node, without: absent) else { return false }
+    return repair(id, on: nodes)
+  }
+
+  /// A client's filtered search at QUORUM finds all objects of a node, and selects only `value`.
+  mutating func search(through node: Int, without absent: Set<Int> = []) {
+    for id in Set(replicas.flatMap(\.keys)).sorted() {
+      guard let nodes = quorum(of: id, through: node, without: absent),
+        case .object(let time, let found) = replicas[nodes[0]][id]
+      else { continue }
+      let before: Entry? = replicas[nodes[1]][id]
+      repair(id, on: nodes)
+      let after: Entry? = replicas[nodes[1]][id]
+      if release.leavesPartialObjects, after != before, after?.content != nil {
+        replicas[nodes[1]][id] = .object(time: time, Content(value: found.value))
+      }
+    }
+  }
+
+  /// The node's own replica if it has one, and a random other; nil if fewer than two run.
+  private mutating func quorum(of id: Int, through node: Int, without absent: Set<Int>) -> [Int]? {
+    let running: [Int] = holders(of: id).filter { !absent.contains($0) }.shuffled(using: &random)
+    let ordered: [Int] = running.filter { $0 == node } + running.filter { $0 != node }
+    return absent.contains(node) || ordered.count < 2 ? nil : Array(ordered.prefix(2))
   }
 
   /// One round of async replication, if it is on.
