@@ -111,7 +111,7 @@ rules:
     title: A read met an object that another replica has deleted
     severity: warning
     match: 'read repair error: conflict: object has been deleted on another replica'
-    proves: The replicas answered, and one has missed a delete or a later write.
+    proves: The replicas answered, and one has missed a delete or a later write, or has another time for the same delete.
     proves-not: That the cluster is split, or that data is lost.
     also:
       - weaviate/replication/repair-failed
@@ -122,6 +122,24 @@ rules:
         - '{"error":"cannot achieve consistency level \"QUORUM\": read repair error: conflict: object has been deleted on another replica","level":"error","msg":"unexpected error","time":"2026-01-02T03:04:05Z"}'
       no-match:
         - '{"error":"cannot achieve consistency level \"ALL\": read error","level":"error","msg":"unexpected error","time":"2026-01-02T03:04:05Z"}'
+
+  - id: weaviate/replication/delete-conflict-in-collection
+    title: The replicas of a collection disagree about a delete
+    severity: info
+    match: 'conflict: object has been deleted on another replica'
+    where:
+      class: '^{collection:word}$'
+    captures: [collection]
+    proves: One replica has missed a delete or a later write, or has another time for the same delete.
+    proves-not: That data is lost.
+    also:
+      - weaviate/replication/repair-failed
+    source: live servers, 1.32.5
+    examples:
+      match:
+        - '{"class":"Article","level":"error","msg":"conflict: object has been deleted on another replica","op":"repair_one","time":"2026-01-02T03:04:05Z"}'
+      no-match:
+        - '{"class":"Article","level":"error","msg":"source object changed during repair","op":"repair_one","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/replication/digest-odd
     title: Asynchronous replication found an unusable entry
