@@ -45,6 +45,9 @@ package struct CopyPartition: Equatable, Sendable {
       ofObject: id, in: collection, tenant: tenant, includesVector: true, node: node)
   }
 
+  /// Names an object among those of all collections and tenants; files of conflicts have this form.
+  package func key(ofObject id: String) -> String { "\(collection)\t\(tenant ?? "-")\t\(id)" }
+
   /// An object's name in a report.
   func label(_ id: String) -> String { tenant.map { "\(id) of tenant \($0)" } ?? id }
 }

@@ -198,7 +198,7 @@ struct CopyServer: Sendable {
 extension HTTPResponse {
   /// Whether one replica has deleted the object and another has not heard of that.
   var isDeleteConflict: Bool {
-    status == 500 && message.contains("deleted on another replica")
+    [422, 500].contains(status) && message.contains("deleted on another replica")
   }
 
   /// Whether the server is temporarily unavailable, whatever the request was.

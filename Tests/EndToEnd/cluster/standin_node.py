@@ -339,7 +339,11 @@ def respond(method, path, query, body, authorization):
         case "DELETE", ["schema", name]: change(name, None); return {}
         case "POST", ["objects"]: refuse_conflict(body["class"], body["id"], query.get("consistency_level")); return write(body)
         case "DELETE", ["objects", name, id]: return write({"class": name, "id": id, "deleted": True})
-        case "DELETE", ["batch", "objects"]: return [write({"class": body["match"]["class"], "id": id, "deleted": True}, is_batch=True) for id in body["match"]["where"]["valueTextArray"]]
+        case "DELETE", ["batch", "objects"]:
+            where = body["match"]["where"]
+            ids = where.get("valueTextArray") or [where["valueText"]]
+            for id in ids: write({"class": body["match"]["class"], "id": id, "deleted": True}, is_batch=True)
+            return {"results": {"failed": 0, "matches": len(ids), "successful": len(ids)}}
         case "GET", ["lab", "repairing-reads"]: return REPAIRING_READS
         case "POST", ["batch", "objects"]: return [write(one, is_batch=True) | {"result": {"status": "SUCCESS"}} for one in body["objects"]]
         case "GET", ["objects"]: return {"objects": [one for one in listing(query["class"]) if one["id"] > query.get("after", "") and one["id"] not in withheld(query["class"])][:int(query["limit"])]}

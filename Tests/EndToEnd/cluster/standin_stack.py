@@ -357,11 +357,12 @@ class Stack:
         if path == "replication/replicate/list": return 200, [{"collection": "Article", "status": {"state": self.copy}}]
         if path == "replication/sharding-state" and owner: return 404, {}
         if path == "replication/sharding-state": return (200, {"shardingState": {"shards": [{"replicas": [self.owner], "shard": "a"}]}}) if self.owner else (404, {})
-        if method == "DELETE" and path.startswith("objects/"):
-            self.note(method, path, "through", who)
-            del store.objects[path.split("/")[1]][path.split("/")[2]]
+        if method == "DELETE" and path == "batch/objects":
+            match = json.loads(body)["match"]
+            self.note(method, path, match["class"], match["where"]["valueText"], "through", who)
+            del store.objects[match["class"]][match["where"]["valueText"]]
             self.deleted = ()
-            return 204, {}
+            return 200, {"results": {"failed": 0, "matches": 1, "successful": 1}}
         if path == "batch/objects" or path.startswith("objects") and method != "GET":
             objects = json.loads(body).get("objects") or [json.loads(body)]
             for one in objects:

@@ -11,14 +11,14 @@ package enum ContentSample {
   }
 
   /// The first ids of a listing.
-  package static func firstIDs(_ size: Int, of listing: ObjectListing) throws(TestResult.Reason)
+  static func firstIDs(_ size: Int, of listing: ObjectListing) throws(TestResult.Reason)
     -> [String]
   {
     try listing.page(after: "").prefix(size).map(\.id)
   }
 
   /// Half are the latest writes, which a repair has most likely copied; the rest are spread over all.
-  package static func ids(_ size: Int, of listing: ObjectListing) throws(TestResult.Reason)
+  static func ids(_ size: Int, of listing: ObjectListing) throws(TestResult.Reason)
     -> [String]
   {
     var latest: [ListedObject] = []
@@ -32,12 +32,5 @@ package enum ContentSample {
       page = try listing.page(after: last.id)
     }
     return (latest.map(\.id) + spread.map(\.id)).distinct().prefix(size).sorted()
-  }
-
-  /// The ids of the page after an id; none at the end.
-  package static func allIDs(after id: String, of listing: ObjectListing) throws(TestResult.Reason)
-    -> [String]
-  {
-    try listing.page(after: id).map(\.id)
   }
 }

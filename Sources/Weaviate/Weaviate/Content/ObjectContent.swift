@@ -40,15 +40,36 @@ package struct ObjectContent: Sendable {
     properties == other.properties && vectors == other.vectors
   }
 
-  /// Whether the other has the same content, or is no newer and only lacks some vectors.
+  /// Whether the other has the same content, or is no newer and only lacks properties or vectors.
   func includes(_ other: ObjectContent) -> Bool {
     isSame(as: other)
-      || written >= other.written && properties == other.properties
+      || written >= other.written && Self.includes(.object(properties), .object(other.properties))
         && other.vectors.allSatisfy { vectors[$0.key] == $0.value }
+  }
+
+  /// A search can also select some of the nested properties of an object.
+  private static func includes(_ whole: JSONValue, _ part: JSONValue) -> Bool {
+    switch (whole, part) {
+    case (.object(let all), .object(let some)):
+      some.allSatisfy { name, value in includes(all[name] ?? .null, value) }
+    case (.array(let all), .array(let some)): all.elementsEqual(some, by: includes)
+    default: whole == part
+    }
   }
 }
 
 extension ObjectListing {
+  /// The next objects with their properties and vectors, by id; none at the end.
+  func contents(after start: String) throws(TestResult.Reason) -> [String: ObjectContent] {
+    let rows: [JSONValue] = try rows(after: start, vectorLimit: .max, keepsProperties: true)
+    _ = try objects(in: rows, after: start)
+    var contents: [String: ObjectContent] = [:]
+    for row in rows {
+      if let id = ListedObject(row)?.id { contents[id] = ObjectContent(row) }
+    }
+    return contents
+  }
+
   /// Reads one object with its vectors, and repairs nothing; nil if the replica lacks it.
   func content(of id: String, on name: String? = nil) throws(TestResult.Reason) -> ObjectContent? {
     let path: String = HTTPRequest.readOnlyPath(

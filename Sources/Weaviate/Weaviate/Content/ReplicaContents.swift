@@ -1,8 +1,8 @@
-/// Reads single objects of one partition from each replica, and compares them.
+/// Compares the properties and vectors that the replicas of one partition have.
 package struct ReplicaContents {
   /// A node, with its name if it is known to hold all shards; otherwise it is read at ONE.
   package struct Route {
-    package let listing: ObjectListing
+    let listing: ObjectListing
     let name: String?
 
     package init(_ listing: ObjectListing, name: String?) {
@@ -14,17 +14,41 @@ package struct ReplicaContents {
   /// What the replicas have under one id.
   package enum Outcome {
     case same(ObjectContent)
-    /// Some lack vectors, and have the rest of this content.
-    case lackingVectors(whole: ObjectContent)
+    /// Some have only a part of this content, as a client's search leaves it on older releases.
+    case partial(whole: ObjectContent)
     case different
-    /// A client has deleted the object, or keeps changing it.
+    /// The object has changed, and not all replicas have followed; `ReplicaWalk` finds those.
     case changed
   }
 
-  package let routes: [Route]
+  let routes: [Route]
 
   package init(_ routes: [Route]) {
     self.routes = routes
+  }
+
+  /// Compares the objects after an id, as far as one listing of each node reaches; none at the end.
+  ///
+  /// Each holder lists its own replica, so equal listings prove equal content. Where they differ,
+  /// single reads decide, since a listing can omit the vectors of another node's shard.
+  func comparePage(after start: String) throws(TestResult.Reason)
+    -> [(id: String, outcome: Outcome)]
+  {
+    var pages: [[String: ObjectContent]] = []
+    for route in routes { try pages.append(route.listing.contents(after: start)) }
+    guard let end = pages.compactMap({ $0.keys.max() }).min() else { return [] }
+    var outcomes: [(id: String, outcome: Outcome)] = []
+    for id in Set(pages.flatMap(\.keys)).sorted() where id <= end {
+      let listed: [ObjectContent?] = pages.map { $0[id] }
+      let isEverywhere: Bool = listed.allSatisfy { $0 != nil }
+      let decided: Outcome? = isEverywhere ? Self.agreement(of: listed) : .changed
+      if let decided {
+        outcomes.append((id, decided))
+      } else {
+        try outcomes.append((id, compare(id)))
+      }
+    }
+    return outcomes
   }
 
   /// A difference counts only if a second reading has it too, with no write in between.
@@ -37,10 +61,11 @@ package struct ReplicaContents {
     guard held.map(\.written).max() == first.compactMap({ $0?.written }).max() else {
       return .changed
     }
-    guard held.count == second.count,
-      let whole = held.first(where: { held.allSatisfy($0.includes) })
-    else { return .different }
-    return .lackingVectors(whole: whole)
+    guard held.count == second.count else { return .different }
+    if let whole = held.first(where: { held.allSatisfy($0.includes) }) {
+      return .partial(whole: whole)
+    }
+    return Set(held.map(\.written)).count == 1 ? .different : .changed
   }
 
   private func read(_ id: String) throws(TestResult.Reason) -> [ObjectContent?] {

@@ -67,7 +67,7 @@ extension ClusterRepair {
     return comparison.replicas.contains { $0.listed > 0 } ? comparison : nil
   }
 
-  /// Whether the other nodes agree, and have every object that this one can still list.
+  /// Whether the other nodes agree, and have all content that this one can still list.
   func othersHold(_ collection: CollectionSchema, of node: RepairNode) throws -> Bool {
     let others: [RepairNode] = nodes.filter { $0 != node }
     let partition = CopyPartition(collection: collection.name)
@@ -79,7 +79,7 @@ extension ClusterRepair {
         // Another node may only pass on what this one holds, so all of them must have the version.
         if difference.versions[0] == difference.newest { isAhead = true }
       }
-      return !isAhead
+      return try !isAhead && contentObstacle(in: collection) == nil
     } catch RepairError.failed {
       return false
     }

@@ -1,54 +1,85 @@
 import Basics
 import Findings
-import JSON
 import Weaviate
 import WeaviateCopy
 
 /// Comparing the properties and vectors of replicas; equal ids and times do not prove them equal.
 extension ClusterRepair {
-  /// How the replicas differ in a sample of one of so many partitions; nil if they do not.
+  /// How the replicas differ in one of so many partitions; nil if they do not.
   func contentProblem(
     of partition: CopyPartition, in collection: CollectionSchema, among partitions: Int,
     _ check: inout DataCheck
   ) throws -> Pending? {
     let subject: String = "the content of \(partition.displayName)"
     let replicas = try replicaContents(of: partition, in: collection, &check.content.placements)
-    var sample = ContentCheck.Sample(collection: collection, isUntested: true)
+    var tally = ContentTally()
     do {
-      sample = try self.sample(of: replicas, in: collection, among: partitions)
-      check.results[subject] = sample.isUntested ? .unknown(.noAnswer) : nil
+      tally =
+        try check.content.isSample
+        ? ContentTally(sampling: ContentSample.size(forEachOf: partitions), of: replicas)
+        : compareAll(replicas, of: partition)
+      check.results[subject] = tally.isUntested ? .unknown(.noAnswer) : nil
     } catch {
       guard !host.isInterrupted else { throw RepairError.interrupted }
       check.results[subject] = .unknown(error)
     }
-    check.content.samples[partition.displayName] = sample
-    guard let example = sample.lackingVectors.first ?? sample.different.first else { return nil }
-    let isCurable: Bool = !sample.lackingVectors.isEmpty
-    let count: Int = isCurable ? sample.lackingVectors.count : sample.different.count
-    let phrase: String =
-      "\(isCurable ? "a replica lacks the vectors" : "the replicas differ in the content") of "
-      + "\(count) of \(sample.size.counting("sampled object")) of \(partition.displayName), such "
-      + "as \(example)"
-    check.next[phrase] =
-      isCurable
-      ? "Keep any old data. Run `\(command("fill --read --yes"))`, and then {command} again"
-      : "Keep any old data. Import the objects of \(partition.displayName) again at consistency "
-        + "level ALL, and run {command} again"
-    return Pending(phrase, count: count)
+    check.content.tallies[partition.displayName] = (collection, tally)
+    guard let found = problem(in: tally, of: partition, check.content.noun) else { return nil }
+    check.next[found.pending.phrase] = found.next
+    return found.pending
   }
 
-  private func sample(
-    of replicas: ReplicaContents, in collection: CollectionSchema, among partitions: Int
-  ) throws(TestResult.Reason) -> ContentCheck.Sample {
-    var sample = ContentCheck.Sample(collection: collection)
-    guard let listing = replicas.routes.first?.listing else { return sample }
-    let size: Int = ContentSample.size(forEachOf: partitions)
-    let ids: [String] =
-      try replicas.routes.count > 1
-      ? ContentSample.ids(size, of: listing) : ContentSample.firstIDs(size, of: listing)
-    for id in ids { try sample.add(replicas.compare(id), of: id) }
-    sample.isUntested = !ids.isEmpty && sample.size == 0
-    return sample
+  /// Why no replica may be given up: it may have the last whole copy of an object.
+  ///
+  /// It compares all objects that every replica has, and fails unless each can be read.
+  func contentObstacle(in collection: CollectionSchema) throws -> (pending: Pending, next: String)?
+  {
+    let partition = CopyPartition(collection: collection.name)
+    var placements: [String: ShardPlacement] = [:]
+    let replicas = try replicaContents(of: partition, in: collection, &placements)
+    let all: ContentTally = try reading(partition) { try compareAll(replicas, of: partition) }
+    return problem(in: all, of: partition, "object")
+  }
+
+  private func problem(in tally: ContentTally, of partition: CopyPartition, _ noun: String)
+    -> (pending: Pending, next: String)?
+  {
+    let isCurable: Bool = !tally.partial.isEmpty
+    let ids: [String] = isCurable ? tally.partial : tally.different
+    guard let example = ids.first else { return nil }
+    let start: String =
+      isCurable ? "a replica lacks properties or vectors" : "the replicas differ in the content"
+    let phrase: String =
+      "\(start) of \(ids.count) of \(tally.size.counting(noun)) of \(partition.displayName), such "
+      + "as \(example)"
+    let step: String =
+      isCurable
+      ? "Run `\(command("fill --read --yes"))`"
+      : "Import the objects of \(partition.displayName) again at consistency level ALL"
+    return (
+      Pending(phrase, count: ids.count), "Keep any old data. \(step), and then run {command} again"
+    )
+  }
+
+  private func compareAll(_ replicas: ReplicaContents, of partition: CopyPartition)
+    throws(TestResult.Reason) -> ContentTally
+  {
+    try ContentTally(ofAll: replicas) { count in
+      host.log("\(partition.displayName): compared the content of \(count) objects so far")
+    }
+  }
+
+  /// Turns the reason why replicas cannot be read into the failure of the command.
+  private func reading<Value>(_ partition: CopyPartition, _ work: () throws -> Value) throws
+    -> Value
+  {
+    do {
+      return try work()
+    } catch let reason as TestResult.Reason {
+      guard !host.isInterrupted else { throw RepairError.interrupted }
+      throw RepairError.unexpected(
+        "the content of \(partition.displayName) cannot be compared: \(reason.rawValue)")
+    }
   }
 
   /// The ways to all replicas of a partition; no node is asked by name for a shard that it lacks.
@@ -76,79 +107,59 @@ extension ClusterRepair {
     return ReplicaContents(routes)
   }
 
-  // MARK: Restoring vectors
+  // MARK: Partial objects
 
-  /// The partitions in whose sample a replica lacks vectors that another has.
-  private func partitionsLackingVectors(in collections: [CollectionSchema]) throws
-    -> [(partition: CopyPartition, replicas: ReplicaContents)]
-  {
-    var placements: [String: ShardPlacement] = [:]
-    var damaged: [(partition: CopyPartition, replicas: ReplicaContents)] = []
-    for collection in collections {
-      let active: [CopyPartition] = try partitions(of: collection, on: nodes[0])
-      for partition in active {
-        let replicas = try replicaContents(of: partition, in: collection, &placements)
-        // `verify` names a partition that cannot be read.
-        let sample = try? sample(of: replicas, in: collection, among: active.count)
-        if sample?.lackingVectors.isEmpty == false { damaged.append((partition, replicas)) }
-      }
-    }
-    return damaged
+  /// An object of which a replica has only a part.
+  private struct PartialObject {
+    let id: String
+    let partition: CopyPartition
+    let replicas: ReplicaContents
   }
 
-  /// Why no replica of a collection may be given up: it may have the last copy of a vector.
-  func vectorProblem(of collection: CollectionSchema) throws -> Pending? {
-    try partitionsLackingVectors(in: [collection]).isEmpty
-      ? nil : Pending("a replica of \(collection.name) lacks vectors that another has")
-  }
-
-  /// Where a sample shows a replica without vectors, writes all such objects again from a whole one.
+  /// Compares the content of all objects, and writes again those that a replica has only in part.
   ///
-  /// The replicas have equal times, so no read repairs them.
-  func restoreVectors(in collections: [CollectionSchema]) throws {
-    let damaged = try partitionsLackingVectors(in: collections)
-    guard !damaged.isEmpty else { return }
+  /// A client's search leaves them on a replica that is behind, with the time of the whole copy, so
+  /// no read repairs them. Nothing shows for certain since when a replica was behind.
+  func completePartialObjects(in collections: [CollectionSchema]) throws {
+    let partial: [PartialObject] = try collections.flatMap(partialObjects)
+    guard !partial.isEmpty else { return }
     let clients: [String: String] = try runningClients()
-    try confirm(
-      Self.pausePlan(clients, until: "the vectors are restored")
-        + "write again the objects of \(damaged.map(\.partition.displayName).listed(max: 10)) "
-        + "whose vectors a replica lacks")
+    let names: String = partial.map(\.partition.displayName).distinct().listed(max: 10)
+    let consent: Consent = try confirm(
+      Self.pausePlan(clients, until: "the objects are whole")
+        + "write again \(partial.count.counting("object")) of \(names) whose properties or vectors "
+        + "a replica lacks")
+    let folder: String = SavedObjectFiles.folders("\(project)-whole-objects-", of: self).next
+    let files = SavedObjectFiles(at: folder, with: self)
     try run {
       // A client's write between the read and the write would be lost.
-      try pause(clients)
-      for (partition, replicas) in damaged { try restoreVectors(of: partition, replicas) }
+      try pause(clients, until: "the objects are whole")
+      try files.save(partial) { object in
+        let outcome = try reading(object.partition) { try object.replicas.compare(object.id) }
+        guard case .partial(let whole) = outcome else { return nil }
+        return whole.response
+      }
+      let count: Int = try write(files, to: .complete, consent).verified
+      host.remove(folder)
+      host.log("completed \(count.counting("object")) on all replicas")
     } finally: {
       let journal: RepairJournal = try journal()
       if !journal.isOpen, journal.rebuilding.isEmpty, !host.isInterrupted { try resumeClients() }
     }
   }
 
-  private func restoreVectors(of partition: CopyPartition, _ replicas: ReplicaContents) throws {
-    let settings = CollectionSettings(try require(nodes[0], "/v1/schema/\(partition.collection)"))
-    guard let listing = replicas.routes.first?.listing else { return }
-    var restored = 0
-    do {
-      var ids: [String] = try ContentSample.allIDs(after: "", of: listing)
-      while let last = ids.last {
-        for id in ids {
-          guard case .lackingVectors(let whole) = try replicas.compare(id) else { continue }
-          if let batch = settings?.batch(rewriting: whole.response, tenant: partition.tenant) {
-            try require(nodes[0], "/v1/batch/objects?consistency_level=ALL", .post, body: batch)
-          }
-          guard case .same = try replicas.compare(id) else {
-            throw RepairError.failed(
-              "the vectors of \(id) in \(partition.displayName) cannot be restored",
-              next: "Keep any old data, and import the objects of \(partition.displayName) again")
-          }
-          restored += 1
-        }
-        ids = try ContentSample.allIDs(after: last, of: listing)
+  private func partialObjects(in collection: CollectionSchema) throws -> [PartialObject] {
+    var placements: [String: ShardPlacement] = [:]
+    return try partitions(of: collection, on: nodes[0]).flatMap { partition -> [PartialObject] in
+      let replicas = try replicaContents(of: partition, in: collection, &placements)
+      do {
+        let all: ContentTally = try reading(partition) { try compareAll(replicas, of: partition) }
+        return all.partial.map { PartialObject(id: $0, partition: partition, replicas: replicas) }
+      } catch RepairError.failed(let reason, _) {
+        // That must not hold up the steps that open its shards again.
+        host.log("warning: \(reason)")
+        return []
       }
-    } catch let reason as TestResult.Reason {
-      guard !host.isInterrupted else { throw RepairError.interrupted }
-      throw RepairError.unexpected("\(partition.displayName) cannot be read: \(reason.rawValue)")
     }
-    host.log(
-      "\(partition.displayName): restored the vectors of \(Phrase.count(restored, "object"))")
   }
 }

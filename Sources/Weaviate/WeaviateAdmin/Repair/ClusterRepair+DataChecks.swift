@@ -14,16 +14,21 @@ struct DataCheck {
   /// The way on for each problem that a report does not show.
   var next: [String: String] = [:]
   var content = ContentCheck()
+  /// The files of repairs, once they are listed; no sample may permit their removal.
+  var leftovers: ClusterRepair.Leftovers?
 }
 
 /// The checks that take too long for a report: every tenant, and every id and version.
 extension ClusterRepair {
   /// The first problem with the data, with the count of all replicas that differ.
   func dataProblem(_ check: inout DataCheck) throws -> Pending? {
+    let left: Leftovers = try check.leftovers ?? leftovers()
+    (check.leftovers, check.content.isSample) = (left, left.isEmpty)
     var first: Pending?
     for collection in try collections(on: nodes[0]) {
       let (active, inactive) = try tenants(of: collection, on: nodes[0])
       if inactive > 0 {
+        check.content.hasInactiveTenants = true
         check.results["the data of \(inactive.counting("tenant")) of \(collection.name)"] =
           .unknown(.inactive)
       }

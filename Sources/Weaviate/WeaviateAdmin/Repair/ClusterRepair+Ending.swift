@@ -50,38 +50,49 @@ extension ClusterRepair {
       aboutUnmarked: unmarked.services, among: nodes.services, recover: command("recover"))
   }
 
-  /// Lists what repairs left in the volumes and this folder or switched on, and how to undo each.
-  ///
-  /// With `keepsData` it offers no removal: the files may be the last copy of what is missing.
-  /// Returns whether any of them can hold objects.
-  func listLeftovers(_ journal: RepairJournal, keepsData: Bool) throws -> Bool {
-    var items: [(what: String, command: String)] = []
+  /// The files that repairs have left.
+  struct Leftovers {
+    /// For each node with old data, its paths in the container.
+    var onNodes: [(service: String, paths: [String])] = []
+    /// Those in this folder.
+    var files: [String] = []
+
+    var isEmpty: Bool { onNodes.isEmpty && files.isEmpty }
+  }
+
+  func leftovers() throws -> Leftovers {
     // The journal stays: it tells later reports why nodes started with empty volumes.
-    var files: [String] = [ledgerPath, "full-disk.txt"]
+    var found = Leftovers(files: [ledgerPath, "full-disk.txt"])
     // The folder of a collection with this name is nothing to remove.
     let own: [String] = try collections(on: nodes[0]).map { $0.name.lowercased() }
     for node in nodes {
-      let listing: [String] = ["sh"] + Self.shell(Self.leftovers, in: node.dataPath)
+      let listing: [String] = ["sh"] + Self.shell(Self.listLeftovers, in: node.dataPath)
       let names: [String] = ((try? exec(node, listing))?.lines ?? []).filter { !own.contains($0) }
-      let removal: [String] = ["rm", "-r"] + names.map { "\(node.dataPath)/\($0)" }
       if !names.isEmpty {
-        let words: [String] = ["docker"] + prefix + ["exec", node.service] + removal
-        items.append(
-          (
-            "old data on \(node.service)",
-            Self.shellLine(keepsData ? Array(removal.dropFirst(2)) : words)
-          ))
+        found.onNodes.append((node.service, names.map { "\(node.dataPath)/\($0)" }))
       }
-      files += ["\(node.service)-data.tar", node.schemaFile]
+      found.files += ["\(node.service)-data.tar", node.schemaFile]
     }
-    files = files.filter { host.size(of: $0) != nil }
+    found.files.removeAll { host.size(of: $0) == nil }
+    found.files += try (composeFiles() + [".env"]).flatMap { versions(of: "\($0).before") }
+    return found
+  }
+
+  /// Lists these files and what repairs switched on, and how to undo each.
+  ///
+  /// With `keepsData` it offers no removal: the files may be the last copy of what is missing.
+  /// Returns whether any of them can hold objects.
+  func list(_ left: Leftovers, _ journal: RepairJournal, keepsData: Bool) throws -> Bool {
+    var items: [(what: String, command: String)] = left.onNodes.map { service, paths in
+      let removal: [String] = ["docker"] + prefix + ["exec", service, "rm", "-r"]
+      return ("old data on \(service)", Self.shellLine(keepsData ? paths : removal + paths))
+    }
     let wereArchivesEmpty: Bool = journal.stage != .none && journal.inventory.shards.isEmpty
     let hasOldFiles: Bool =
-      !items.isEmpty || !wereArchivesEmpty && files.contains { $0.hasSuffix(".tar") }
-    files += try (composeFiles() + [".env"]).flatMap { versions(of: "\($0).before") }
-    if !files.isEmpty {
-      items.append(
-        ("files in this folder", Self.shellLine((keepsData ? [] : ["rm", "-r"]) + files)))
+      !items.isEmpty || !wereArchivesEmpty && left.files.contains { $0.hasSuffix(".tar") }
+    if !left.files.isEmpty {
+      let removal: [String] = keepsData ? [] : ["rm", "-r"]
+      items.append(("files in this folder", Self.shellLine(removal + left.files)))
     }
     for name in journal.switchedOn where NodeQuery.isPlain(name) {
       let command = try settingCommand(
@@ -107,7 +118,7 @@ extension ClusterRepair {
     }
   }
 
-  private static let leftovers = #"""
+  private static let listLeftovers = #"""
     for f in before-repair damaged raft.broken* */*/*.broken*; do
       [ ! -e "$f" ] || echo "$f"; done | head -n 100
     """#

@@ -5,10 +5,23 @@ import Weaviate
 
 /// Filling replicas, and letting shards take writes again.
 extension ClusterRepair {
-  /// Makes the replicas that are behind catch up; other collections keep their settings.
+  /// Makes the replicas that are behind catch up, and then completes partial objects.
+  package func fill() throws {
+    try startFill()
+    guard try isWorkingCluster() else { return }
+    var filled: Set<String> = []
+    if options.isConfirmed,
+      let problem = try follow(idleFor: 120, { try? fillBacklog(skipping: &filled) })
+    {
+      host.log("note: \(problem)")
+    }
+    try completePartialObjects(in: collections(on: nodes[0]).filter { $0.factor > 1 })
+  }
+
+  /// Collections whose replicas are alike keep their settings.
   ///
   /// From 1.38 on a server reports async replication as on, so nothing is sent to it.
-  package func fill() throws {
+  private func startFill() throws {
     let node = try readyNode()
     try protectIfQuorumIsBack()
     let replicated = try collections(on: node).filter { $0.factor > 1 }
@@ -33,7 +46,8 @@ extension ClusterRepair {
       try replicated.filter { off.contains($0.name) } + checkable(others)
     let cleared = try settleMissedDeletes(in: mayDiffer) { _ in emptied }
     guard !off.isEmpty else {
-      return host.log("the replicas match, or async replication is already syncing them")
+      return host.log(
+        "the replicas have the same ids and versions, or async replication is already syncing them")
     }
     for name in off {
       if !cleared.contains(name) { try requireManualStrategy(in: name) }
@@ -81,15 +95,14 @@ extension ClusterRepair {
       && !areAddressesSwapped()
   }
 
-  /// The objects that replicas lack, if any; partitions that lack none join `filled`.
+  /// The objects that replicas lack or have in older versions; partitions without any join `filled`.
   func fillBacklog(skipping filled: inout Set<String>) throws -> Pending? {
     var lacking = 0
     for collection in try collections(on: nodes[0]) where collection.factor > 1 {
       for partition in try partitions(of: collection, on: nodes[0])
       where !filled.contains(partition.displayName) {
         var missing = 0
-        let comparison: ReplicaComparison? = try? compare(partition, on: nodes) { difference in
-          if difference.versions.contains(nil) { missing += 1 }
+        let comparison: ReplicaComparison? = try? compare(partition, on: nodes) { _ in missing += 1
         }
         // `verify` names a partition that cannot be listed.
         guard comparison != nil else { continue }
@@ -101,15 +114,11 @@ extension ClusterRepair {
       ? nil : Pending("replicas differ in \(Phrase.count(lacking, "object"))", count: lacking)
   }
 
-  /// Waits for the replicas, and rebuilds the indexes that a cancelled round of the fill left short.
+  /// Rebuilds the indexes that a cancelled round of the fill left short.
   ///
   /// What stands in the way is left to the next steps of the repair; `verify` names what remains.
   package func finishFill() throws {
     guard options.isConfirmed, try isWorkingCluster() else { return }
-    var filled: Set<String> = []
-    if let problem = try follow(idleFor: 120, { try? fillBacklog(skipping: &filled) }) {
-      host.log("note: \(problem)")
-    }
     let hasGap: Bool = try openIndexes(through: nodes).contains(where: \.reading.isGap)
     guard try hasGap || !journal().rebuilding.isEmpty else { return }
     // A slow node may still index the last objects, so the rebuild tests again after a pause.
@@ -137,7 +146,7 @@ extension ClusterRepair {
     do { return try replicaProblem(of: partition) != nil } catch RepairError.failed { return true }
   }
 
-  /// Repairs the collections whose replicas differ in their ids or versions, at once.
+  /// Repairs the collections whose replicas differ in their ids, versions or content, at once.
   ///
   /// `emptied` has, by collection, the services whose replica the caller has just emptied.
   package func readRepair(emptied: [String: [String]] = [:]) throws {
@@ -150,7 +159,7 @@ extension ClusterRepair {
       emptied[name] ?? []
     }
     try readAtAll(unequal, of: all, cleared)
-    try restoreVectors(in: all)
+    try completePartialObjects(in: all)
   }
 
   /// Brings the replicas of these partitions to the newest version of each object.

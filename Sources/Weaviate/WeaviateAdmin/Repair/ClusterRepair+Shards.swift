@@ -88,10 +88,13 @@ extension ClusterRepair {
     guard collection.factor > 1 else { return try rebuildIndexes(of: name, [], on: node) }
     try requireCopy(of: collection, on: nodes.filter { $0 != node })
     let partition = CopyPartition(collection: name)
-    if let problem = try replicaProblem(of: partition) ?? vectorProblem(of: collection) {
+    if let problem = try replicaProblem(of: partition) {
       throw refusal(
         .replicasDiffer, problem.phrase,
         next: "Run `\(command("fill --read --yes"))`, and then {command} again")
+    }
+    if let obstacle = try contentObstacle(in: collection) {
+      throw refusal(.replicasDiffer, obstacle.pending.phrase, next: obstacle.next)
     }
     let folder = name.lowercased()
     let holders = try placement(of: collection, on: node).holders

@@ -43,7 +43,8 @@ extension ClusterRepair {
     let unaccounted: String? = try unaccountedOldData(journal)
     var emptied: [String] = []
     if let stored, unaccounted == nil { emptied = try shardLosses(stored, journal, &check) }
-    var verdict = ClusterVerdict(nodeCount: nodes.count, sampled: check.content.compared)
+    var verdict = ClusterVerdict(
+      nodeCount: nodes.count, compared: check.content.compared, isSample: !check.content.hasSeenAll)
     try addShortfalls(wholeness, check, journal, to: &verdict)
     try releaseClients(journal, &verdict)
     try record {
@@ -74,11 +75,15 @@ extension ClusterRepair {
     let isInDoubt: Bool =
       !verdict.losses.isEmpty || unaccounted != nil || vanished != nil || onlyInOldData != nil
     verdict.remarks += check.content.vectorRemarks
+    let leftovers: Leftovers = check.leftovers ?? Leftovers()
     let keepsData: Bool =
       isInDoubt || !journal.left.isEmpty || !ended.guessedSettings.isEmpty
-      || !check.content.allowsRemoval
-    verdict.hasOldFiles = try listLeftovers(journal, keepsData: keepsData)
+      || !leftovers.isEmpty && !check.content.allowsRemoval
+    verdict.hasOldFiles = try list(leftovers, journal, keepsData: keepsData)
     check.unseen.formUnion(try blindSpots(journal))
+    if verdict.isSample {
+      check.unseen.insert("the properties and vectors of objects outside the sample")
+    }
     for part in check.unseen.sorted() { host.log("not checked: \(part)") }
     for note in wholeness.notes { host.log("note: \(note)") }
     return verdict
@@ -88,7 +93,6 @@ extension ClusterRepair {
   private func blindSpots(_ journal: RepairJournal) throws -> [String] {
     var phrases: [String] = [
       "whether an object that no replica holds was deleted or lost",
-      "the properties and vectors of objects outside the sample",
       "up to three partly indexed objects in each vector index",
     ]
     guard journal.isOpen, !journal.aside.isEmpty else { return phrases }

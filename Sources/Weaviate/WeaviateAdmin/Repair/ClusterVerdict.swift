@@ -3,8 +3,10 @@ import Findings
 /// The last word on a cluster whose nodes have joined, and whose replicas agree.
 package struct ClusterVerdict: Equatable, Sendable {
   var nodeCount: Int
-  /// The objects whose properties and vectors were read singly from each replica.
-  var sampled: Int = 0
+  /// The objects whose properties and vectors were read from each replica.
+  var compared: Int = 0
+  /// Whether other objects may exist, whose content was not read.
+  var isSample: Bool = true
   /// What is lost, or may be.
   var losses: [String] = []
   /// The faults that remain, and the data that was left on purpose.
@@ -21,13 +23,15 @@ package struct ClusterVerdict: Equatable, Sendable {
   package var isWhole: Bool { losses.isEmpty && shortfalls.isEmpty }
 
   private var state: String {
-    let sample: String = "a sample of \(Phrase.count(sampled, "object"))"
+    let objects: String = Phrase.count(compared, "object")
+    let scope: String =
+      isSample ? "a sample of \(objects)" : compared == 1 ? objects : "all \(objects)"
     guard nodeCount > 1 else {
       return "the node is ready, and its objects can be read"
-        + (sampled > 0 ? " (\(sample) with properties and vectors)" : "")
+        + (compared > 0 ? " (\(scope) with properties and vectors)" : "")
     }
     return "one cluster of \(nodeCount) nodes, replicas agree, objects can be read"
-      + (sampled > 0 ? " (properties and vectors compared in \(sample))" : "")
+      + (compared > 0 ? " (properties and vectors compared in \(scope))" : "")
   }
 
   /// The verdict in words; scripts read the first one.

@@ -128,7 +128,9 @@ extension ClusterRepair {
     _ inquiry: ReplicaInquiry, _ consent: Consent, report: (DeleteConflict) -> Void
   ) throws {
     let reader = RepairingReader(self, consent)
-    let isAsync: Bool = try inquiry.hasAsyncReplication()
+    let strategy: String? =
+      try journal().deletionStrategies[inquiry.collection.name]
+      ?? inquiry.collection.deletionStrategy
     var count = 0
     for partition in try partitions(of: inquiry.collection, on: readyNode()) {
       try inquiry.forEachDifference(in: partition) { states in
@@ -137,7 +139,7 @@ extension ClusterRepair {
         guard try !reader.copyUnlessDeleted(states, in: partition), states.isConflict else {
           return
         }
-        let proposal = DeleteConflict.Proposal(states, hasAsyncReplication: isAsync)
+        let proposal = DeleteConflict.Proposal(states, strategy: strategy)
         report(DeleteConflict(partition: partition, states: states, proposal: proposal))
       }
     }

@@ -1,9 +1,8 @@
 import Basics
 import Findings
-import Weaviate
 import WeaviateCopy
 
-/// Bringing back the objects that were saved before a conflict was resolved.
+/// Writing the objects that were saved before a conflict was resolved, or a replica completed.
 extension ClusterRepair {
   /// Writes the saved objects that no replica holds, and then their references.
   ///
@@ -23,7 +22,11 @@ extension ClusterRepair {
       count += objects.count
       hashed.formUnion(objects.flatMap(\.omittedProperties))
     }
-    guard count > 0 else { return host.log("no repair has deleted an object of \(path)") }
+    guard count > 0 else {
+      return host.log(
+        "no repair has deleted an object of \(path); to restore all of its objects that are "
+          + "absent, name each of its .jsonl files")
+    }
     let hashes: String =
       hashed.isEmpty ? "" : ", and lack the blobHash in \(hashed.sorted().listed(max: 5))"
     let consent: Consent = try confirm(
@@ -31,57 +34,58 @@ extension ClusterRepair {
         + "new creation time\(hashes)")
     // A write at ALL skips the nodes that are down.
     try wait(for: nodes)
-    var writer = SavedObjectWriter(self, consent)
-    var active: [String: Set<String>] = [:]
-    try files.forEachFile(only: keys) { objects in
-      var absent: [SavedObject] = []
-      for object in objects {
-        if try !isActive(object.partition, known: &active) {
-          writer.reject(object, because: "its tenant is inactive, or does not exist")
-        } else if try writer.current(object) == nil {
-          absent.append(object)
-        }
-      }
-      try writer.write(absent)
-    }
-    let existing: Int = count - writer.written.count - writer.rejections.count
-    try files.forEachFile(only: keys) { try writer.addReferences(of: $0) }
+    let writer: SavedObjectWriter = try write(files, only: keys, to: .restore, consent)
     host.log(
-      "restored \(Phrase.count(writer.written.count, "object")), and skipped "
-        + "\(Phrase.number(existing)) that exist")
-    try writer.requireAllAccepted(next: "Remove the cause, and run {command} again")
+      "restored \(Phrase.count(writer.verified, "object")), and skipped "
+        + "\(Phrase.number(writer.skipped)) that exist")
   }
 
-  /// Adds the references of the kept objects whose write was interrupted.
+  /// Writes saved objects to all replicas, and fails unless each is read back as it was saved.
+  @discardableResult
+  func write(
+    _ files: SavedObjectFiles, only keys: Set<String>? = nil,
+    to purpose: SavedObjectWriter.Purpose, _ consent: Consent
+  ) throws -> SavedObjectWriter {
+    var job = ClusterCopy(
+      from: [], to: try nodes.map(base), transport: transport, sleep: { [host] in host.pause($0) },
+      isInterrupted: { [host] in host.isInterrupted })
+    for node in nodes { job.ownBearers[try base(of: node)] = try acceptedKey(of: node) }
+    var writer: SavedObjectWriter
+    // Existing objects lack their references in between, so an interrupted run has to be finished.
+    if purpose != .restore { try record { $0.rewrittenFolder = files.path } }
+    do {
+      writer = try SavedObjectWriter(to: job, purpose: purpose)
+      try files.forEachFile(only: keys) { try writer.write($0) }
+      try files.forEachFile(only: keys) { try writer.finish($0) }
+    } catch let error as CopyError {
+      throw host.isInterrupted ? RepairError.interrupted : RepairError.unexpected(error.message)
+    }
+    if purpose != .restore { try record { $0.rewrittenFolder = nil } }
+    guard writer.failed > 0 else { return writer }
+    for reason in writer.reasons { host.log("  \(reason)") }
+    throw RepairError.failed(
+      "\(Phrase.count(writer.failed, "object")) could not be written as saved; the reasons are "
+        + "above",
+      next: "Keep the copies in \(files.path). Remove the cause or import those objects again, "
+        + "and run {command} again")
+  }
+
+  /// Adds the references of the objects whose write was interrupted.
   func finishRewrite(_ consent: Consent) throws {
     guard let folder = try journal().rewrittenFolder else { return }
     let files = SavedObjectFiles(at: folder, with: self)
     if files.isEmpty {
-      host.log("warning: \(folder) is gone, so objects that were kept may lack their references")
+      host.log(
+        "warning: \(folder) is gone, so objects that were written again may lack their references")
     }
-    var writer = SavedObjectWriter(self, consent)
-    try files.forEachFile { try writer.addReferences(of: $0) }
-    try record { $0.rewrittenFolder = nil }
-    try writer.requireAllAccepted(
-      next: "Add their references from the copies in \(folder), and run {command} again")
+    try write(files, to: .resume, consent)
   }
 
-  /// Fails while kept objects may lack their references, although their replicas agree.
+  /// Fails while rewritten objects may lack their references, although their replicas agree.
   func requireNoUnfinishedRewrite() throws {
     guard try journal().rewrittenFolder != nil else { return }
     throw RepairError.failed(
-      "the repair is not complete: objects that were kept may lack their references",
+      "the repair is not complete: objects that were written again may lack their references",
       next: "Run `\(command("fill --read --yes"))`, and then {command} again")
-  }
-
-  private func isActive(_ partition: CopyPartition, known: inout [String: Set<String>]) throws
-    -> Bool
-  {
-    guard let tenant = partition.tenant else { return true }
-    let name: String = partition.collection
-    if known[name] == nil {
-      known[name] = Set(TenantList(try require(nodes[0], "/v1/schema/\(name)/tenants")).active)
-    }
-    return known[name]?.contains(tenant) == true
   }
 }

@@ -10,7 +10,6 @@ struct ConflictBackup {
   let marks: [String: DeleteConflict.Resolution]
   private let repair: ClusterRepair
 
-  private static let maxFileBytes = 16 << 20
   private static let indexName = "index.tsv"
   private static let deletedName = "deleted.tsv"
   private static let header =
@@ -23,25 +22,30 @@ struct ConflictBackup {
   /// Saves every object that still has a holder, unless the last folder has the same ones.
   init(saving conflicts: [DeleteConflict], with repair: ClusterRepair) throws {
     self.repair = repair
-    let stem: String = "\(repair.project)-conflicts-"
-    var number = 1
-    while repair.host.size(of: "\(stem)\(number)/.gitignore") != nil { number += 1 }
-    let last: String = "\(stem)\(number - 1)"
+    let (last, next) = SavedObjectFiles.folders("\(repair.project)-conflicts-", of: repair)
     let earlier: [String: String] = Self.decisions(
       inIndex: repair.host.read("\(last)/\(Self.indexName)") ?? "")
-    let rows: [String] = conflicts.map(Self.row)
     var marks: [String: DeleteConflict.Resolution] = [:]
-    for (conflict, row) in zip(conflicts, rows) {
-      marks[conflict.key] = earlier[row].flatMap(DeleteConflict.Resolution.init)
+    for conflict in conflicts {
+      // A mark outlasts a change of the proposal.
+      let marked: [String] = ["keep", "delete", "none"].compactMap { proposal in
+        earlier["\(Self.facts(of: conflict))\t\(proposal)"]
+      }
+      marks[conflict.key] = marked.first.flatMap(DeleteConflict.Resolution.init)
     }
     self.marks = marks
     let isSaved: Bool =
-      Set(earlier.keys) == Set(rows) && Self.deletedKeys(in: last, of: repair)?.isEmpty == true
+      Set(earlier.keys) == Set(conflicts.map(Self.row))
+      && Self.deletedKeys(in: last, of: repair)?.isEmpty == true
       && !SavedObjectFiles(at: last, with: repair).isEmpty
-    folder = isSaved ? last : "\(stem)\(number)"
+    folder = isSaved ? last : next
     guard !isSaved else { return }
-    try repair.host.write("*\n", to: "\(folder)/.gitignore")
-    let saved: Set<String> = try save(conflicts)
+    var saved: Set<String> = []
+    try files.save(conflicts) { conflict in
+      let response: [UInt8]? = try copy(of: conflict)
+      if response != nil { saved.insert(conflict.key) }
+      return response
+    }
     // The index comes last, so that a folder with one is complete.
     let lines: [String] = conflicts.filter { saved.contains($0.key) }.map { conflict in
       "\(marks[conflict.key]?.rawValue ?? "?")\t\(Self.row(of: conflict))\n"
@@ -63,15 +67,18 @@ struct ConflictBackup {
 
   // MARK: The index
 
-  /// A mark counts only while all of these facts are unchanged.
   private static func row(of conflict: DeleteConflict) -> String {
+    "\(facts(of: conflict))\t\(conflict.proposal.resolution?.rawValue ?? "none")"
+  }
+
+  /// A mark counts only while all of these are unchanged.
+  private static func facts(of conflict: DeleteConflict) -> String {
     let states: ReplicaStates = conflict.states
     let times: [String] = [states.lastWrite, states.lastDelete].map { time in
       time == 0 ? "unknown" : Timestamp(ofVersion: time).description
     }
     let replicas: [String] = [states.holders, states.deleters].map { $0.joined(separator: ",") }
-    let proposal: String = conflict.proposal.resolution?.rawValue ?? "none"
-    return ([conflict.key] + replicas + times + [proposal]).joined(separator: "\t")
+    return ([conflict.key] + replicas + times).joined(separator: "\t")
   }
 
   /// By row, its first column; an editor may have turned the tabs into spaces.
@@ -86,40 +93,22 @@ struct ConflictBackup {
 
   // MARK: The copies
 
-  /// Returns the keys of the objects that it has saved.
-  private func save(_ conflicts: [DeleteConflict]) throws -> Set<String> {
-    var saved: Set<String> = []
-    var remaining: ArraySlice<DeleteConflict> = conflicts[...]
-    var number = 1
-    while !remaining.isEmpty {
-      var text = ""
-      while text.utf8.count < Self.maxFileBytes, let conflict = remaining.popFirst() {
-        guard let copy = try copy(of: conflict) else { continue }
-        text += copy + "\n"
-        saved.insert(conflict.key)
-      }
-      try repair.host.write(text, to: "\(folder)/objects-\(number)\(SavedObjectFiles.suffix)")
-      number += 1
-    }
-    return saved
-  }
-
-  /// The object as its holder sends it; nil if it is gone, as after its expiry.
-  private func copy(of conflict: DeleteConflict) throws -> String? {
+  /// The object as its holders send it; nil if it is gone, as after its expiry.
+  private func copy(of conflict: DeleteConflict) throws -> [UInt8]? {
     let path: String = HTTPRequest.readOnlyPath(
       ofObject: conflict.states.id, in: conflict.partition.collection,
       tenant: conflict.partition.tenant, includesVector: true)
-    var isGone = true
-    for node in try conflict.states.newestHolders.map(repair.node) {
-      let response: HTTPResponse = try repair.send(node, path)
-      let version: Int? = JSONValue(response.body)?["lastUpdateTimeUnix"]?.integer
-      if response.status == 200, version == conflict.states.lastWrite {
-        return String(decoding: response.body.filter { $0 != UInt8(ascii: "\n") }, as: UTF8.self)
-      }
-      if response.status != 404 { isGone = false }
+    let responses: [HTTPResponse] = try conflict.states.newestHolders.map { service in
+      try repair.send(repair.node(service), path)
     }
-    guard isGone else { throw conflict.changeError }
-    return nil
+    let copies: [[UInt8]] = responses.filter { $0.status == 200 }.map(\.body).filter { body in
+      JSONValue(body)?["lastUpdateTimeUnix"]?.integer == conflict.states.lastWrite
+    }
+    guard !copies.isEmpty || responses.allSatisfy({ $0.status == 404 }) else {
+      throw conflict.changeError
+    }
+    // A search may have left a holder with only a part of the object.
+    return copies.max { $0.count < $1.count }
   }
 }
 

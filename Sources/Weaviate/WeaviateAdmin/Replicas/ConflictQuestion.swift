@@ -15,7 +15,8 @@ struct ConflictQuestion {
   private static let maxLines = 30
   private static let maxTries = 5
   private static let doubt =
-    "A proposal by majority can be wrong after writes at ONE, or if several nodes missed a delete"
+    "A proposal by majority can be wrong after writes at ONE, if several nodes missed a delete, "
+    + "or if clients read the objects under an automatic deletionStrategy"
 
   /// By key, what to do; a conflict without an entry stays open.
   ///

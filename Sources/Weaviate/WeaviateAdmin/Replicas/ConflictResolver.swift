@@ -1,5 +1,6 @@
 import Basics
 import Findings
+import JSON
 import Weaviate
 import WeaviateCopy
 
@@ -44,8 +45,8 @@ struct ConflictResolver {
       }
     }
     try delete(plan.deleted, backup)
-    try write(plan.written, backup)
-    try write(keepByReading(plan.read), backup)
+    try keep(plan.written, backup)
+    try keepByReading(plan.read, backup)
     return (plan.open, plan.open.isEmpty ? nil : question.refusal(leavingOpen: plan.open))
   }
 
@@ -111,35 +112,46 @@ struct ConflictResolver {
     repair.host.log(
       "deleting \(Phrase.count(conflicts.count, "object")); `\(backup.restoreCommand)` restores them"
     )
-    for conflict in conflicts {
-      let node: RepairNode = try repair.node(conflict.states.newestHolders[0])
-      let path: String = conflict.partition.pathAtAll(ofObject: conflict.states.id)
-      try repair.sendUntilAnswered(node, path, .delete) { $0.isSuccess }
+    for conflict in conflicts { try delete(conflict) }
+  }
+
+  /// Gives the holders the time of the other replicas, since reads fail while those times differ.
+  private func delete(_ conflict: DeleteConflict) throws {
+    let (partition, states) = (conflict.partition, conflict.states)
+    let node: RepairNode = try repair.node(states.newestHolders[0])
+    let filter: JSONOutput = .members([
+      "path": .strings(["id"]), "operator": .string("Equal"), "valueText": .string(states.id),
+    ])
+    var body: [(key: String, value: JSONOutput)] = [
+      ("match", .members(["class": .string(partition.collection), "where": filter]))
+    ]
+    if states.lastDelete > 0 { body.append(("deletionTimeUnixMilli", .integer(states.lastDelete))) }
+    let path: String = "/v1/batch/objects?consistency_level=ALL\(partition.tenantQuery)"
+    let response: HTTPResponse = try repair.retry("\(node.service) answers DELETE \(path)") {
+      try repair.send(node, path, .delete, body: JSONOutput.object(body).line)
+    } until: { response in
+      response.isSuccess
+    }
+    guard JSONValue(response.body)?["results"]?["successful"]?.integer != 1 else { return }
+    // After a kill, a filter can miss a stored object.
+    try repair.sendUntilAnswered(node, partition.pathAtAll(ofObject: states.id), .delete) {
+      answer in
+      answer.isSuccess || answer.status == 404
     }
   }
 
-  /// Returns the objects that the server has not kept.
-  private func keepByReading(_ conflicts: [DeleteConflict]) throws -> [DeleteConflict] {
-    let reader = RepairingReader(repair, consent)
+  private func keepByReading(_ conflicts: [DeleteConflict], _ backup: ConflictBackup) throws {
     for name in conflicts.map(\.partition.collection).distinct() {
       try repair.setDeletionStrategy(DeletionStrategy.timeBased, of: [name])
     }
-    if !conflicts.isEmpty { repair.host.log("keeping \(Phrase.count(conflicts.count, "object"))") }
-    return try conflicts.filter { try !reader.keep($0) }
+    try conflicts.forEach(RepairingReader(repair, consent).keep)
+    try keep(conflicts, backup)
   }
 
-  private func write(_ conflicts: [DeleteConflict], _ backup: ConflictBackup) throws {
+  /// Writes the saved copy of each object that a replica does not have in that form.
+  private func keep(_ conflicts: [DeleteConflict], _ backup: ConflictBackup) throws {
     guard !conflicts.isEmpty else { return }
-    repair.host.log("keeping \(Phrase.count(conflicts.count, "object")) by writing the saved copy")
-    let keys = Set(conflicts.map(\.key))
-    var writer = SavedObjectWriter(repair, consent)
-    // The objects lack their references in between, so an interrupted run has to be finished.
-    try repair.record { $0.rewrittenFolder = backup.folder }
-    try backup.files.forEachFile(only: keys) { try writer.write($0) }
-    try backup.files.forEachFile(only: keys) { try writer.addReferences(of: $0) }
-    try repair.record { $0.rewrittenFolder = nil }
-    try writer.requireAllAccepted(
-      next: "Their copies are in \(backup.folder). Remove the cause, and run {command} again; add "
-        + "a rejected reference from its copy")
+    repair.host.log("keeping \(Phrase.count(conflicts.count, "object"))")
+    try repair.write(backup.files, only: Set(conflicts.map(\.key)), to: .keep, consent)
   }
 }

@@ -29,7 +29,10 @@ struct DeleteConflict {
     case deleteIsLater, writeIsLater, moreDeleted, moreHold, tie, mayHaveSpread
 
     /// A replica that never had the object does not vote.
-    init(_ states: ReplicaStates, hasAsyncReplication: Bool) {
+    ///
+    /// `strategy` is the collection's before the repair. Under an automatic one, a single read turns
+    /// one holder into two.
+    init(_ states: ReplicaStates, strategy: String?) {
       if states.lastDelete > states.lastWrite {
         self = .deleteIsLater
       } else if !states.deletes.values.contains(0), states.lastWrite > states.lastDelete {
@@ -39,7 +42,7 @@ struct DeleteConflict {
       } else if states.deletes.count == states.writes.count {
         self = .tie
       } else {
-        self = hasAsyncReplication ? .mayHaveSpread : .moreHold
+        self = strategy == DeletionStrategy.manual ? .moreHold : .mayHaveSpread
       }
     }
 
@@ -58,7 +61,8 @@ struct DeleteConflict {
       case .moreDeleted: "proposal: probably delete, as most replicas did"
       case .moreHold: "proposal: probably keep, as most replicas do"
       case .tie: "no proposal, since neither times nor a majority decide"
-      case .mayHaveSpread: "no proposal, since async replication may have undone the delete"
+      case .mayHaveSpread:
+        "no proposal, since a read or async replication may have undone the delete"
       }
     }
   }
@@ -69,10 +73,6 @@ struct DeleteConflict {
 
   /// Names the object among those of all collections and tenants.
   var key: String { partition.key(ofObject: states.id) }
-}
-
-extension CopyPartition {
-  func key(ofObject id: String) -> String { "\(collection)\t\(tenant ?? "-")\t\(id)" }
 }
 
 /// The conflicts of one collection or tenant that have the same replicas and proposal.

@@ -29,15 +29,13 @@ struct RepairingReader {
   /// Copies an object's newest version to all replicas; false, and no read, if one has deleted it.
   func copyUnlessDeleted(_ object: ReplicaStates, in partition: CopyPartition) throws -> Bool {
     guard object.deletes.isEmpty else { return false }
-    _ = try readObject(object, in: partition)
+    try readObject(object, in: partition)
     return true
   }
 
   /// Copies an object to the replicas that deleted it, under `TimeBasedResolution`.
-  ///
-  /// Returns false if the server has let a delete win.
-  func keep(_ conflict: DeleteConflict) throws -> Bool {
-    try readObject(conflict.states, in: conflict.partition).status == 200
+  func keep(_ conflict: DeleteConflict) throws {
+    try readObject(conflict.states, in: conflict.partition)
   }
 
   /// Copies all objects of each node to the others, many times faster than single reads.
@@ -63,12 +61,10 @@ struct RepairingReader {
       permit: Permit())
   }
 
-  private func readObject(_ object: ReplicaStates, in partition: CopyPartition) throws
-    -> HTTPResponse
-  {
+  private func readObject(_ object: ReplicaStates, in partition: CopyPartition) throws {
     let node: RepairNode = try repair.node(object.newestHolders.first ?? "")
     let path: String = partition.pathAtAll(ofObject: object.id)
-    return try repair.retry("\(node.service) answers GET \(path)") {
+    _ = try repair.retry("\(node.service) answers GET \(path)") {
       try read(path, through: node)
     } until: { response in
       [200, 404].contains(response.status)

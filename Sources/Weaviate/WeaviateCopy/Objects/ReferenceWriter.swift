@@ -33,7 +33,7 @@ struct ReferenceWriter {
       let responses = try target.put(zip(objects, lists).map { request($0.id, property, $1) })
       for (index, response) in responses.enumerated() where response.status != 200 {
         var failure: String? = response.message
-        if BatchResult.isMissingReference(response.message) {
+        if BatchResult.isMissingReference(response.message) || response.isDeleteConflict {
           failure = try writeDangling(lists[index], of: objects[index], property)
         }
         guard let failure else { continue }

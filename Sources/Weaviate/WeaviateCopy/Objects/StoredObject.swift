@@ -85,10 +85,12 @@ struct StoredObject: Equatable, Sendable {
 
   // MARK: Comparing
 
-  /// The latest of some versions; a repair can leave a replica with that time and without vectors.
+  /// The latest of some versions; a repair can leave a replica with that time and only a part.
   static func newest(of versions: [StoredObject]) -> StoredObject? {
-    versions.max { ($0.updated, $0.vectors.count) < ($1.updated, $1.vectors.count) }
+    versions.max { ($0.updated, $0.partCount) < ($1.updated, $1.partCount) }
   }
+
+  private var partCount: Int { values.count + references.count + vectors.count }
 
   /// Whether its collection has named vectors, and it shows none.
   func lacksNamedVectors(in partition: CopyPartition) -> Bool {

@@ -139,16 +139,6 @@ package struct CollectionSettings {
     return .object(members)
   }
 
-  /// The batch that writes an object again as a server has returned it; nil if that would change it.
-  package func batch(rewriting response: [UInt8], tenant: String?) -> String? {
-    var partition: CopyPartition = partition
-    partition.tenant = tenant
-    guard blocker == nil, let object = StoredObject(JSONPieces(response), in: partition) else {
-      return nil
-    }
-    return StoredObject.batch([object], in: partition)
-  }
-
   /// The body that updates this collection with a named vector of another one.
   func update(adding vector: String, of other: CollectionSettings) -> JSONValue {
     var (members, named) = (members, namedVectors)

@@ -74,14 +74,26 @@ struct MissedDeleteTests {
     ([9], [9], false, "none"),
   ])
   func `Times decide before a majority`(
-    writes: [Int], deletes: [Int], isAsync: Bool, expected: String
+    writes: [Int], deletes: [Int], isAutomatic: Bool, expected: String
   ) {
     var states = ReplicaStates(id: "a")
     for (index, time) in writes.enumerated() { states.add(.held(time: time), of: "h\(index)") }
     for (index, time) in deletes.enumerated() { states.add(.deleted(time: time), of: "d\(index)") }
     states.add(.neverHeld, of: "emptied")
-    let proposal = DeleteConflict.Proposal(states, hasAsyncReplication: isAsync)
+    let proposal = DeleteConflict.Proposal(
+      states, strategy: isAutomatic ? Collection.timeBased : Collection.manual)
     #expect(proposal.resolution?.rawValue ?? "none" == expected)
+  }
+
+  @Test(arguments: ReplicatedCollection.strategies)
+  func `Two holders are a reason to keep only if no read can have made the second`(strategy: String)
+  {
+    let before: Collection = Collection(strategy: strategy).rewriting(100..<103)
+    let cluster = LaggingCluster(before)
+    // The second run finds the manual strategy that the first has set.
+    for _ in 0..<2 { try? cluster.repair(.majority).readRepair() }
+    #expect(cluster.collection.isCorrect == (strategy == Collection.manual))
+    #expect(cluster.collection.isConflict(100) == (strategy != Collection.manual))
   }
 
   @Test func `An emptied replica does not vote for the delete`() {
@@ -156,6 +168,19 @@ struct MissedDeleteTests {
     #expect(cluster.collection.replicas.allSatisfy { $0[101]?.content == nil })
   }
 
+  @Test func `A mark in the index of an earlier release counts although the proposal has changed`()
+    throws
+  {
+    let cluster = LaggingCluster(Collection().rewriting(100..<101))
+    cluster.host.write("*\n", to: "weaviate-conflicts-1/.gitignore")
+    cluster.host.write(
+      "decision\tcollection\ttenant\tid\theld by\tdeleted on\tlast write\tlast delete\tproposal\n"
+        + "keep\tArticle\t-\t\(Collection.uuid(100))\tweaviate-1,weaviate-2\tweaviate-3\t"
+        + "1970-01-01T00:00:00.002Z\tunknown\tkeep\n", to: "weaviate-conflicts-1/index.tsv")
+    try cluster.repair(.delete).readRepair()
+    #expect(cluster.collection.isCorrect)
+  }
+
   @Test(arguments: [true, false])
   func `An object may expire while the question is open, but not change`(expires: Bool) throws {
     let cluster = LaggingCluster(Collection().lagging(.batchDelete, 100..<103))
@@ -171,7 +196,55 @@ struct MissedDeleteTests {
     #expect(cluster.collection.replicas[2][101]?.content == cluster.collection.acknowledged[101])
   }
 
+  // MARK: Deleting
+
+  @Test(arguments: [Collection.Change.delete, .batchDelete], [true, false])
+  func `A resolved delete has one time on all replicas`(
+    change: ReplicatedCollection.Change, hasTenants: Bool
+  ) throws {
+    let empty = Collection(strategy: Collection.manual, hasTenants: hasTenants)
+    let before: Collection = empty.lagging(change, 100..<103)
+    let cluster = LaggingCluster(before)
+    try cluster.repair(.majority).readRepair()
+    #expect(cluster.collection.replicas.allSatisfy { $0 == before.replicas[0] })
+  }
+
+  @Test func `An object that the filter misses is deleted by its id`() throws {
+    let cluster = LaggingCluster(Collection().lagging(.delete, 100..<101))
+    let none = HTTPResponse(status: 200, body: Array(#"{"results":{"successful":0}}"#.utf8))
+    cluster.fault.withLock { $0 = { $0.url.contains("/batch/objects") ? none : nil } }
+    try cluster.repair(.majority).readRepair()
+    #expect(cluster.collection.isCorrect)
+  }
+
   // MARK: Keeping
+
+  @Test(arguments: ReplicatedCollection.Release.allCases, [true, false])
+  func `A kept object has its centroid`(release: ReplicatedCollection.Release, isNamed: Bool) throws
+  {
+    let empty = Collection(release: release, hasNamedVectors: isNamed, hasCentroid: true)
+    let before: Collection = empty.lagging(.delete, 100..<103)
+    let cluster = LaggingCluster(before)
+    try cluster.repair(.keep).readRepair()
+    let saved: Collection.Content = try #require(before.replicas[2][100]?.content)
+    #expect(saved.vector != nil)
+    #expect(cluster.collection.replicas.allSatisfy { $0[100]?.content == saved })
+  }
+
+  @Test func `An object is kept whole although one holder has only a part`() throws {
+    var before: Collection = Collection().rewriting(100..<101)
+    before.replicas[0][100] = .object(time: before.clock, .init(value: before.clock))
+    let cluster = LaggingCluster(before)
+    try cluster.repair(.keep).readRepair()
+    #expect(cluster.collection.isCorrect)
+  }
+
+  @Test func `A write that the server only claims fails the command`() {
+    let cluster = LaggingCluster(Collection().lagging(.delete, 100..<101))
+    let claim = HTTPResponse(status: 200, body: Array(#"[{"result":{"status":"SUCCESS"}}]"#.utf8))
+    cluster.fault.withLock { $0 = { $0.url.contains("/batch/objects") ? claim : nil } }
+    #expect(failure { try cluster.repair(.keep).readRepair() }.contains("not be written as saved"))
+  }
 
   @Test(arguments: ReplicatedCollection.Release.allCases)
   func `An object with a later delete is kept too`(release: ReplicatedCollection.Release) throws {
@@ -217,7 +290,7 @@ struct MissedDeleteTests {
 
   @Test func `No automatic strategy applies before the inactive tenants are checked`() throws {
     let cluster = LaggingCluster(Collection(hasTenants: true).rewriting(100..<103))
-    try cluster.repair(.majority).readRepair()
+    try cluster.repair(.keep).readRepair()
     try cluster.repair().restoreDeletionStrategies()
     #expect(cluster.collection.isCorrect)
     #expect(cluster.collection.earlierStrategies == [Collection.timeBased])

@@ -198,7 +198,7 @@ extension ReplicatedCollection {
     let content = Content(
       value: value, vector: vector(given: given?.elements.first?.integer, references: references),
       references: references, hash: object["properties"]?["file"]?.integer.map { $0 * 31 },
-      extra: object["properties"]?["extra"]?.integer)
+      extra: object["properties"]?["extra"]?.integer, text: object["properties"]?["text"]?.string)
     clock += 1
     for node in holders(of: id) { store(.object(time: clock, content), as: id, on: node) }
     return nil
@@ -241,6 +241,7 @@ extension ReplicatedCollection {
     var properties: [String] = [#""value":\#(content.value)"#]
     if let hash = content.hash { properties.append(#""file":"\#(hash)""#) }
     if let extra = content.extra { properties.append(#""extra":\#(extra)"#) }
+    if let text = content.text { properties.append(#""text":"\#(text)""#) }
     let beacons: [String] = content.references.map { target in
       let collection: String = target == Self.item ? "Item" : "Article"
       return #"{"beacon":"weaviate://localhost/\#(collection)/\#(Self.uuid(target))"}"#

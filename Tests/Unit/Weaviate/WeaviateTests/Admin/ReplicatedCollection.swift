@@ -29,6 +29,7 @@ struct ReplicatedCollection {
     var hash: Int?
     /// A property that no search selects.
     var extra: Int?
+    var text: String?
   }
 
   enum Entry: Equatable {

@@ -25,6 +25,25 @@ struct RestoreTests {
     #expect(cluster.collection.isCorrect)
   }
 
+  @Test(arguments: ReplicatedCollection.Release.allCases, [true, false])
+  func `A centroid returns, or else the command fails`(
+    release: ReplicatedCollection.Release, hasAllTargets: Bool
+  ) throws {
+    let empty = ReplicatedCollection(release: release, hasCentroid: true)
+    let targets: [Int] = hasAllTargets ? [] : [ReplicatedCollection.item, 140]
+    let cluster = LaggingCluster(empty.rewriting(100..<103, references: targets))
+    try cluster.repair(.delete).readRepair()
+    let hasPassed: Bool = (try? cluster.repair().restoreObjects(from: folder)) != nil
+    #expect(hasPassed == hasAllTargets && cluster.collection.isCorrect == hasAllTargets)
+  }
+
+  @Test func `An object returns although its deletion times differ`() throws {
+    let cluster = try afterDeletion(ReplicatedCollection(strategy: ReplicatedCollection.manual))
+    cluster.change { $0.replicas[0][100] = .deleted(time: 5) }
+    try cluster.repair().restoreObjects(from: folder)
+    #expect(cluster.collection.isCorrect)
+  }
+
   @Test func `Nothing is restored without confirmation`() throws {
     let cluster = try afterDeletion()
     #expect(throws: RepairError.self) {
@@ -42,7 +61,8 @@ struct RestoreTests {
   }
 
   @Test func `A kept object that a client has deleted since stays deleted`() throws {
-    let lag = ReplicatedCollection().lagging(.batchDelete, 100..<101).rewriting(104..<105)
+    let empty = ReplicatedCollection(strategy: ReplicatedCollection.manual)
+    let lag: ReplicatedCollection = empty.lagging(.batchDelete, 100..<101).rewriting(104..<105)
     let cluster = LaggingCluster(lag)
     try cluster.repair(.majority).readRepair()
     cluster.change { $0.apply(.delete, to: [104]) }
@@ -54,8 +74,8 @@ struct RestoreTests {
   @Test func `A rejected reference fails the command`() throws {
     let cluster = try afterDeletion(ReplicatedCollection(hasTenants: true))
     #expect(throws: RepairError.self) { try cluster.repair().restoreObjects(from: folder) }
-    let line: String = "Article a \(ReplicatedCollection.uuid(100)): target: object not found"
-    #expect(cluster.host.printed.contains(line))
+    let line: String = "\(ReplicatedCollection.uuid(100)) of tenant a: the replica on node1 differs"
+    #expect(cluster.host.printed.contains("\(line) in references see"))
   }
 
   @Test func `A blobHash is announced and left out, instead of being hashed again`() throws {
@@ -78,7 +98,8 @@ struct RestoreTests {
 
       """, to: "old-conflicts-1/minority-1.jsonl")
     try cluster.repair().restoreObjects(from: path)
-    let saved = ReplicatedCollection.Content(value: 7, vector: 8, references: [140])
+    let saved = ReplicatedCollection.Content(
+      value: 7, vector: 8, references: [140], text: "a\u{85}b")
     #expect(cluster.collection.replicas.allSatisfy { $0[100]?.content == saved })
   }
 

@@ -154,7 +154,7 @@ struct StoredReplicas {
     let page: [JSONValue] = later.prefix(Int(query["limit"] ?? "") ?? 25).compactMap { id in
       var listed: Entry? = entry(id, through: node)
       if omitsRemoteVectors, !holders(of: id).contains(node) { listed?.content?["vectors"] = nil }
-      return Self.object(id, listed, query)
+      return object(id, listed, query)
     }
     return Self.json(.object(["objects": .array(page)]))
   }
@@ -178,7 +178,7 @@ struct StoredReplicas {
         return Self.conflict
       }
     }
-    return Self.object(id, entry(id, through: asked), query).map(Self.json)
+    return object(id, entry(id, through: asked), query).map(Self.json)
       ?? HTTPResponse(status: 404)
   }
 
@@ -219,12 +219,12 @@ struct StoredReplicas {
     return Dictionary(pairs) { first, _ in first }
   }
 
-  private static func object(_ id: String, _ entry: Entry?, _ query: [String: String]) -> JSONValue?
-  {
+  private func object(_ id: String, _ entry: Entry?, _ query: [String: String]) -> JSONValue? {
     guard let entry, let content = entry.content else { return nil }
     var members: [String: JSONValue] = content.filter {
       query["include"] != nil || $0.key == "properties"
     }
+    members["class"] = .string(name)
     members["id"] = .string(id)
     members["creationTimeUnix"] = .number(Double(entry.time))
     members["lastUpdateTimeUnix"] = .number(Double(entry.time))

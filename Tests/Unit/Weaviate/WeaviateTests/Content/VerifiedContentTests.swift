@@ -71,6 +71,38 @@ struct VerifiedContentTests {
     #expect(error.debugDescription.contains("1 of 100 sampled objects"))
   }
 
+  @Test(arguments: [true, false])
+  func `Old files are offered for removal only after all objects were compared`(isWhole: Bool)
+    throws
+  {
+    var replicas: StoredReplicas = filled(count: 300)
+    let probe = ReplicaNetwork(replicas)
+    let repair: ClusterRepair = try probe.repair()
+    let listing = ObjectListing(try repair.reader(of: repair.nodes[0]), collection: "Article")
+    let sample: [String] = try ContentSample.ids(100, of: listing)
+    let unsampled: String = try #require(
+      replicas.replicas[0].keys.sorted().last { !sample.contains($0) })
+    if !isWhole { replicas.replicas[1][unsampled]?.content?["properties"] = .object([:]) }
+    let network = ReplicaNetwork(replicas)
+    #expect(try network.verify().line.contains("a sample of 100 objects"))
+    #expect(offersRemoval(network) == isWhole)
+    #expect((try? network.verify())?.line.contains("all 300 objects") == (isWhole ? true : nil))
+  }
+
+  @Test(arguments: [#"{"a":1}"#, #"{"a":2}"#])
+  func `A nested object is completed only if it is a part of the other`(nested: String) throws {
+    func properties(_ text: String) -> JSONValue? { JSONValue(#"{"title":[\#(text)]}"#.utf8) }
+    var replicas: StoredReplicas = filled()
+    for node in 0..<3 {
+      let own: JSONValue? = properties(node == 0 ? nested : #"{"a":1,"b":1}"#)
+      replicas.replicas[node][id]?.content?["properties"] = own
+    }
+    let network = ReplicaNetwork(replicas)
+    try network.repair().readRepair()
+    let isCompleted: Bool = network.target.contents(of: id)[0] == replicas.contents(of: id)[1]
+    #expect(isCompleted == (nested == #"{"a":1}"#))
+  }
+
   @Test func `Old data stays while an object has no vector on any replica`() throws {
     var replicas: StoredReplicas = filled()
     for node in 0..<3 { replicas.eraseVectors(of: id, on: node) }
@@ -79,9 +111,10 @@ struct VerifiedContentTests {
     #expect(!offersRemoval(network))
   }
 
-  @Test func `Old data stays while the sample cannot be read`() throws {
+  @Test func `Old data stays while the content cannot be read`() throws {
     let network = ReplicaNetwork(filled()) { request in
-      request.url.contains("node_name=") ? HTTPResponse(status: 500) : nil
+      let isContent: Bool = request.url.contains("include=vector") && request.url.contains(":3/")
+      return isContent && !request.url.contains("limit=1&") ? HTTPResponse(status: 500) : nil
     }
     #expect(try network.verify().line.contains("the content of Article was not tested"))
     #expect(!offersRemoval(network))
@@ -94,7 +127,7 @@ struct VerifiedContentTests {
     let error = #expect(throws: RepairError.self) {
       try repair.repairCollection("Article", on: repair.nodes[1])
     }
-    #expect(error.debugDescription.contains("lacks vectors"))
+    #expect(error.debugDescription.contains("lacks properties or vectors"))
   }
 
   // MARK: Times
