@@ -32,12 +32,6 @@ final class ReplicaInquiry {
     self.repair = repair
   }
 
-  /// Whether the server copies objects between the replicas by itself.
-  func hasAsyncReplication() throws -> Bool {
-    try collection.isAsync
-      && !members().allSatisfy { $0.settings.isOn("ASYNC_REPLICATION_DISABLED") }
-  }
-
   /// Whether every node holds every shard of a partition.
   func isOnEveryNode(_ partition: CopyPartition) throws -> Bool {
     let shards: [String: Set<String>] = try shards(of: partition)
