@@ -133,14 +133,16 @@
     - >-
       Enables async replication permanently for collections whose replicas differ. Where
       ASYNC_REPLICATION_DISABLED is set, it reads every object at consistency ALL instead. Then it
-      waits for the replicas, and does what `cluster rebuild-index` does.
+      waits for the replicas, and compares the properties and vectors of all objects. If a replica
+      has only a part of an object, it stops the clients and writes the whole one again. Finally it
+      does what `cluster rebuild-index` does.
     - >-
       If some replicas hold objects that others have deleted, it first stops the clients, saves
       those objects, and asks what to do. --yes does not answer that question; --conflicts does.
       Its choice "majority" accepts the proposals, and leaves objects without one as they are.
     - >-
       --restore brings back the saved objects that it has deleted. It skips ids that exist, and
-      fails if the server rejects an object or a reference.
+      fails unless each replica then has the objects as they were saved.
     - *repair-step
   examples:
     - logtriage cluster fill --yes
@@ -224,7 +226,8 @@
   summary: move damaged files of shards aside
   discussion:
     - >-
-      A replica is moved into the folder damaged only if the other nodes agree on its ids. If it is
+      A replica is moved into the folder damaged only if the other nodes agree on its ids. With
+      --collection, they must also have the properties and vectors of all its objects. If it is
       the last copy, only the damaged segment is moved, or the vector index is rebuilt. Without an
       option, the logs say which vector indexes are damaged.
     - *repair-step
@@ -340,10 +343,10 @@
     - >-
       Waits until all nodes are ready, follow one leader, see each other, have the same collections,
       hold the same ids and versions, and find every object by its vector. It compares the
-      properties and vectors of a sample on each replica. It waits while replicas
-      fill, and two minutes for anything else. Then it ends an open repair: it checks the data
-      against the list made before the repair, starts the clients again, and lists what is lost,
-      left behind or unchecked.
+      properties and vectors of a sample on each replica, or of all objects if a repair has left
+      files. It waits while replicas fill, and two minutes for anything else. Then it ends an open
+      repair: it checks the data against the list made before the repair, starts the clients again,
+      and lists what is lost, left behind or unchecked.
     - *repair-step
   examples:
     - logtriage cluster verify --timeout 60
