@@ -41,7 +41,7 @@
   names: [ENABLE_API_BASED_MODULES]
 - ignored-in: '<1.33'
   names: [API_BASED_MODULES_DISABLED]
-- ignored-in: '<1.30'
+- ignored-in: '<1.26.14, >=1.27 <1.27.11, >=1.28 <1.28.5'
   names: [ASYNC_REPLICATION_DISABLED]
 - ignored-in: '<1.37.4'
   names: [REPLICATION_MAXIMUM_FACTOR]

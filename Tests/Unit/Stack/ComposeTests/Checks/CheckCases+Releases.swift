@@ -36,6 +36,14 @@ extension CheckCase {
       rule: "weaviate/ignored-variable",
       fires: one("1.33.0", ["ENABLE_API_BASED_MODULES": "true"]),
       isSilent: one("1.32.0", ["ENABLE_API_BASED_MODULES": "true"])),
+    CheckCase(
+      rule: "weaviate/ignored-variable",
+      fires: one("1.27.10", ["ASYNC_REPLICATION_DISABLED": "true"]),
+      isSilent: one("1.27.11", ["ASYNC_REPLICATION_DISABLED": "true"])),
+    CheckCase(
+      rule: "weaviate/ignored-variable",
+      fires: one("1.28.4", ["ASYNC_REPLICATION_DISABLED": "true"]),
+      isSilent: one("1.29.11", ["ASYNC_REPLICATION_DISABLED": "true"])),
   ]
 
   private static func one(_ version: String, _ settings: [String: String]) -> String {
