@@ -189,6 +189,9 @@ def stopped_nodes() -> None:
         cluster = Cluster(down=down, stale=["node2"])
         cluster.shell(cluster.refuses("nodes-not-ready", command)[0])
         assert not cluster.did("up"), "a container was recreated"
+        if change == "raft.broken":
+            # A node with a damaged RAFT store ends right after its start.
+            cluster.stack.stopped.add("node2")
         cluster.again()
         assert cluster.did(change), cluster.stack.changes
 
@@ -455,6 +458,17 @@ def start_after_missed_deletes() -> None:
     assert "NoAutomatedResolution" in cluster.stack.changes[0] and cluster.stack.changes[1].startswith("up")
     cluster.shell(cluster.refuses("missed-deletes", "fill --yes")[0])
     assert cluster.titles() == [] and "TimeBasedResolution" in cluster.stack.changes[3], cluster.stack.changes
+
+
+@case
+def start_unprotected() -> None:
+    cluster = Cluster(down=["node3"], version="1.27.10")
+    settings = cluster.stack.cluster.schema["Article"]["replicationConfig"]
+    settings.update(deletionStrategy="TimeBasedResolution", asyncEnabled=True)
+    for node in NODES:
+        cluster.edit(node, image="semitechnologies/weaviate:1.27.10")
+    cluster.shell(cluster.refuses("start-unprotected", "up --yes --no-recreate")[1])
+    assert "verified" in cluster.run("verify") and cluster.titles() == ["kept"]
 
 
 @case

@@ -7,6 +7,7 @@ node's own replicas; a write to an unknown collection makes it with guessed sett
 With ASYNC_INDEXING every write waits in a queue, which a node without that setting never works off.
 With LAB_SLOW and the default propagation timeout, a fill stores all objects and leaves a quarter unindexed.
 With LAB_VOTERS, a node is ready only while a majority of these runs.
+With LAB_SYNC, async replication runs all the time, unless ASYNC_REPLICATION_DISABLED is set.
 A node lists the users and roles of its leader, and checks keys against its own.
 Counts are too high, differently on each node, and a filter lists an outdated version too, as after updates and deletes.
 A read above ONE repairs replicas by the collection's deletionStrategy, and a batch delete has no time.
@@ -241,6 +242,14 @@ def fill(name, only=None):
                 if own.get(id) != best[id]: ask(node, "propagate", name, shard, best[id])
 
 
+def replicate():
+    while True:
+        time.sleep(0.3)
+        for name, one in list((state or {}).get("classes", {}).items()):
+            try: one["settings"]["replicationConfig"]["asyncEnabled"] and fill(name)
+            except Refusal: pass
+
+
 def digests(name, shard, ids):
     own = read(name, shard)
     return [{"ID": id, "Version": 0, "UpdateTime": own.get(id, {}).get("lastUpdateTimeUnix", 0), "Err": "", "Deleted": "deleted" in own.get(id, {})} for id in ids]
@@ -387,6 +396,7 @@ signal.signal(signal.SIGTERM, shut_down)
 if IS_ALONE: join()
 server = Server(("", 8080), Handler)
 if not IS_ALONE: threading.Thread(target=join, daemon=True).start()
+if "LAB_SYNC" in ENV and "ASYNC_REPLICATION_DISABLED" not in ENV: threading.Thread(target=replicate, daemon=True).start()
 if IS_ASYNC: threading.Thread(target=work_off_queues, daemon=True).start()
 if ENV.get("GO_PROFILING_DISABLE") != "true": threading.Thread(target=Server(("127.0.0.1", int(ENV.get("GO_PROFILING_PORT", 6060))), Handler).serve_forever, daemon=True).start()
 threading.Thread(target=Server(("", 7947), Handler).serve_forever, daemon=True).start()

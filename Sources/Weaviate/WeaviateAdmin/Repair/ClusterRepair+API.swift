@@ -145,6 +145,8 @@ extension ClusterRepair {
       .sorted { $0.name < $1.name }
   }
 
+  func readyNodes() throws -> [RepairNode] { try nodes.filter { try isReady($0) } }
+
   /// A ready node, for requests about the whole cluster.
   func readyNode() throws -> RepairNode {
     guard let node = try nodes.first(where: { try isReady($0) }) else {

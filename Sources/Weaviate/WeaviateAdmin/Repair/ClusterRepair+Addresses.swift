@@ -42,8 +42,9 @@ extension ClusterRepair {
       try docker(prefix + ["up", mode] + flags + services, isCleanup: true)
     }
     let needed: Set<String> = alone ? Set(wanted.services) : withDependencies(wanted.services)
+    let held: [String] = wholeProject ? try heldClients() : []
     let stopped: [String] =
-      wholeProject ? try servicesLeftDown().filter { !needed.contains($0) } : []
+      wholeProject ? try (servicesLeftDown() + held).filter { !needed.contains($0) } : []
     let old = addresses(of: nodes.filter { needed.contains($0.service) })
     if !old.isEmpty {
       let others: [String] = needed.subtracting(nodes.services).sorted()
@@ -59,8 +60,20 @@ extension ClusterRepair {
     // The end of a repair starts the clients that it has stopped itself.
     let left: [String] = Set(stopped).subtracting(try journal().clients.values).sorted()
     guard !left.isEmpty else { return }
+    let end: String? = try left.contains(where: held.contains) ? journal().awaitedByClients : nil
+    let advice: String = end.map { " until \($0)" } ?? ""
     host.log(
-      "left stopped: \(left.joined(separator: ", ")); to start that, run `\(startCommand(left))`")
+      "left stopped\(advice): \(left.joined(separator: ", "))"
+        + (end == nil ? "; to start that, run `\(startCommand(left))`" : ""))
+  }
+
+  /// Starts the other services that the nodes need, such as their modules.
+  func startServicesOfNodes(renewing: Bool) throws {
+    let needed: Set<String> = withDependencies(nodes.services).union(servicesNamedByNodes)
+      .subtracting(allServers.services + ProjectClients.services(in: config, nodes: nodes.services))
+    guard !needed.isEmpty else { return }
+    let flags: [String] = try (renewing ? [] : ["--no-recreate"]) + scaleOptions(of: needed)
+    try compose(["up", "-d", "--no-deps"] + flags + needed.sorted())
   }
 
   /// Renews or restarts some nodes, and starts the other stopped ones as they are.
@@ -99,6 +112,12 @@ extension ClusterRepair {
         node: node, octets: octets, network: networks.count == 1 ? assigning?.key : nil,
         isFixed: assigning == nil)
     }.sorted { $0.octets.lexicographicallyPrecedes($1.octets) }
+  }
+
+  /// The order in which nodes keep their addresses when they are started by hand.
+  func inOrderOfAddresses(_ wanted: [RepairNode]) -> [RepairNode] {
+    let known: [RepairNode] = addresses(of: wanted).map(\.node)
+    return known + wanted.filter { !known.contains($0) }
   }
 
   static func addresses(in container: JSONValue?) -> [String] {

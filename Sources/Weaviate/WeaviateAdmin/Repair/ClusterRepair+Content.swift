@@ -143,8 +143,7 @@ extension ClusterRepair {
       host.remove(folder)
       host.log("completed \(count.counting("object")) on all replicas")
     } finally: {
-      let journal: RepairJournal = try journal()
-      if !journal.isOpen, journal.rebuilding.isEmpty, !host.isInterrupted { try resumeClients() }
+      try resumeClientsUnlessRepairing()
     }
   }
 

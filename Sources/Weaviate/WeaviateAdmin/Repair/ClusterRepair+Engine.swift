@@ -46,6 +46,9 @@ extension ClusterRepair {
   /// The arguments before a verb that `docker` and `docker compose` both have.
   var prefix: [String] { isComposed ? ["compose"] + options.compose : [] }
 
+  /// Such a call as a line for a shell.
+  func dockerLine(_ words: [String]) -> String { Self.shellLine(["docker"] + prefix + words) }
+
   // MARK: Containers
 
   /// A minute for nodes to write their memory to disk, or the longer time of the compose file.
@@ -85,6 +88,11 @@ extension ClusterRepair {
     try inspection(ofService: node.service)
   }
 
+  /// A node as its container is set up; nil if it has none.
+  func settings(ofContainer node: RepairNode) throws -> RepairNode? {
+    try inspection(of: node).map { RepairNode(container: node.service, inspection: $0) }
+  }
+
   func inspection(ofService service: String) throws -> JSONValue? {
     let ids: [String] =
       try isComposed ? compose(["ps", "--all", "--quiet", service]).lines : [service]
@@ -101,7 +109,7 @@ extension ClusterRepair {
     guard named.isEmpty else { return named }
     let labels = try nodes.compactMap(inspection).first?["Config"]?["Labels"]
     return (labels?["com.docker.compose.project.config_files"]?.string ?? "").split(separator: ",")
-      .map(String.init).filter { !$0.hasSuffix(Self.rebuildFile) }
+      .map(String.init).filter { !Self.isTemporaryFile($0) }
   }
 
   func logs(of nodes: [RepairNode], _ filter: String...) throws -> [String] {
@@ -120,6 +128,42 @@ extension ClusterRepair {
       ids += try newContainer(node, "-d", ["sleep", "\(seconds)"]).lines.suffix(1)
     }
     try work()
+  }
+
+  // MARK: Temporary settings
+
+  /// The compose file with temporary settings, so that the user's files are never edited.
+  static let temporaryFile: String = ".logtriage-rebuild.json"
+
+  static func isTemporaryFile(_ path: String) -> Bool { path.hasSuffix(temporaryFile) }
+
+  /// Fails unless these nodes can get new containers, and stop, with their names and data.
+  func requireRecreatable(_ wanted: [RepairNode]) throws {
+    guard !wanted.isEmpty else { return }
+    try requireProject(because: "only a compose project can give \(wanted.list) other settings")
+    try requireNames(wanted.filter { config["services"]?[$0.service]?["hostname"] == nil })
+    try requireRestartable(wanted)
+    try requireDataSurvives(.recreation, of: wanted)
+  }
+
+  /// This repair with one more compose file, which sets switches in the containers that it makes.
+  func withTemporaryVariables(of wanted: [RepairNode], _ switches: (RepairNode) -> [String: Bool])
+    throws -> ClusterRepair
+  {
+    var services: [String: JSONValue] = [:]
+    for node in wanted {
+      let variables = switches(node).mapValues { JSONValue.string("\($0)") }
+      services[node.service] = .object(["environment": .object(variables)])
+    }
+    try host.write(JSONValue.object(["services": .object(services)]).line, to: Self.temporaryFile)
+    // Only a container tells which files compose has chosen by itself.
+    if try composeFiles().isEmpty {
+      try compose(["up", "--no-start", "--no-deps", "--no-recreate"] + wanted.services)
+    }
+    let implied: [String] = try options.compose.contains("-f") ? [] : composeFiles()
+    var changed: ClusterRepair = self
+    changed.options.compose += (implied + [Self.temporaryFile]).flatMap { ["-f", $0] }
+    return changed
   }
 
   // MARK: Programs in containers

@@ -24,6 +24,9 @@ extension ClusterRepair {
       next: "Choose one with " + groups.map { "`--services \($0)`" }.joined(separator: " or "))
   }
 
+  /// False for separate servers that `--services` has not told apart.
+  var isOneCluster: Bool { (try? requireOneCluster()) != nil }
+
   private func writtenLinks(of node: RepairNode) -> NodeLinks {
     let service: JSONValue? = config["services"]?[node.service]
     var links = NodeLinks(hosts: ProjectClients.names(of: node.service, service))

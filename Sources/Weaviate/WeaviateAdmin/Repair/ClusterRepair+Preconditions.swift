@@ -33,11 +33,11 @@ extension ClusterRepair {
         return "\(node.service) is running, but does not answer on its port \(node.innerPort)"
       }
       guard let problem else { continue }
-      let stop: [String] = ["docker"] + prefix + ["stop"] + grace([node]) + [node.service]
+      let stop: String = dockerLine(["stop"] + grace([node]) + [node.service])
       throw refusal(
         .nodeSilent, "\(problem), so its collections cannot be listed",
         next: "If it listens on another port, name that with --port in its command. If it hangs, "
-          + "run `\(Self.shellLine(stop))`. Then run {command} again")
+          + "run `\(stop)`. Then run {command} again")
     }
   }
 
@@ -134,7 +134,7 @@ extension ClusterRepair {
     let keeping: String = [
       ["cp", "\(node.service):\(folder)", "\(node.service)-\(Self.asideFolder)\(suffix)"],
       ["exec", "-T", node.service, "mv", folder, folder + suffix],
-    ].map { Self.shellLine(["docker"] + prefix + $0) }.joined(separator: " && ")
+    ].map(dockerLine).joined(separator: " && ")
     let recovery: String = command("recover --yes", ["--to", node.service] + wanted.services)
     let way: String =
       try isWhole(settingAside: wanted) == true

@@ -1,6 +1,5 @@
 import Findings
 import Basics
-import JSON
 import Weaviate
 
 /// Rebuilding vector indexes that have gaps; no object is rewritten.
@@ -9,8 +8,6 @@ import Weaviate
 /// waits in a queue, and a node without the setting never works that off. So the clients are stopped
 /// first, and the setting goes only when all queues are empty.
 extension ClusterRepair {
-  /// The compose file with the temporary settings, so that the user's files are never edited.
-  static let rebuildFile: String = ".logtriage-rebuild.json"
   /// The seconds after which an index without a queue is taken to grow no more.
   private static let quietSeconds = 120.0
   /// The seconds to wait for compression, which took five on real servers.
@@ -128,10 +125,10 @@ extension ClusterRepair {
         journal.unmended[gap.name] = max(gap.missing, journal.unmended[gap.name] ?? 0)
       }
     }
-    if try !journal().isOpen { try resumeClients() }
+    try resumeClientsUnlessRepairing()
     for phrase in open.phrases { host.log("note: \(phrase)") }
     if let index = refused.first(where: { !$0.reading.isGap || open.hasDifference(in: $0) }) {
-      let logs: String = Self.shellLine(["docker"] + prefix + ["logs", index.node.service])
+      let logs: String = dockerLine(["logs", index.node.service])
       throw RepairError.failed(
         "\(index.node.service) refuses to rebuild the vector index of \(index.reading.name)",
         next: "Fix the error above, or the one in `\(logs)`, and run {command} again")
@@ -290,36 +287,18 @@ extension ClusterRepair {
   // MARK: Temporary settings
 
   private func runsRebuilds(_ node: RepairNode) throws -> Bool {
-    RepairNode(container: node.service, inspection: try inspection(of: node) ?? .null)
-      .lackingRebuildSettings.isEmpty
+    try settings(ofContainer: node)?.lackingRebuildSettings.isEmpty == true
   }
 
   func hasTemporarySettings(_ node: RepairNode) throws -> Bool {
     try !node.lackingRebuildSettings.isEmpty && runsRebuilds(node)
   }
 
-  private func requireRecreatable(_ wanted: [RepairNode]) throws {
-    guard !wanted.isEmpty else { return }
-    try requireProject(because: "\(wanted.list) needs other settings to rebuild a vector index")
-    try requireNames(wanted.filter { config["services"]?[$0.service]?["hostname"] == nil })
-    try requireRestartable(wanted)
-    try requireDataSurvives(.recreation, of: wanted)
-  }
-
   /// Recreates nodes with one more compose file, unless they run with the settings.
   private func addRebuildSettings(to wanted: [RepairNode]) throws {
     let lacking: [RepairNode] = try nodes.filter { try wanted.contains($0) && !runsRebuilds($0) }
     guard !lacking.isEmpty else { return }
-    var services: [String: JSONValue] = [:]
-    for node in lacking {
-      let settings = node.lackingRebuildSettings.mapValues { JSONValue.string("\($0)") }
-      services[node.service] = .object(["environment": .object(settings)])
-    }
-    try host.write(JSONValue.object(["services": .object(services)]).line, to: Self.rebuildFile)
-    let implied: [String] = try options.compose.contains("-f") ? [] : composeFiles()
-    var changed = self
-    changed.options.compose += (implied + [Self.rebuildFile]).flatMap { ["-f", $0] }
-    try changed.recreate(lacking)
+    try withTemporaryVariables(of: lacking, \.lackingRebuildSettings).recreate(lacking)
   }
 
   /// Gives the nodes their own settings, but only when the queues of all collections are empty.
@@ -328,7 +307,7 @@ extension ClusterRepair {
       throw writerFailure("the rebuild continues with temporary settings: \(problem)")
     }
     try recreate(nodes.filter(hasTemporarySettings))
-    host.remove(Self.rebuildFile)
+    host.remove(Self.temporaryFile)
   }
 
   private func recreate(_ wanted: [RepairNode]) throws {

@@ -48,14 +48,10 @@ extension ClusterRepair {
   /// The refusal of a command that needs these nodes at work.
   func refusal(needing wanted: [RepairNode], _ reason: String) throws -> RepairError {
     let stopped: [RepairNode] = try wanted.filter { try !isRunning($0) }
-    // Unlike `up`, `start` keeps the containers; in this order it keeps their addresses too.
-    let known: [RepairNode] = addresses(of: stopped).map(\.node)
-    let starts: [String] =
-      try stopped.allSatisfy { try inspection(of: $0) != nil }
-      ? (known + stopped.filter { !known.contains($0) }).map {
-        Self.shellLine(["docker"] + prefix + ["start", $0.service])
-      } : [command("up --yes")]
-    let line: String = (starts + [command("wait", wanted.services)]).joined(separator: " && ")
+    let exist: Bool = try stopped.allSatisfy { try inspection(of: $0) != nil }
+    let start: [String] =
+      stopped.isEmpty ? [] : [command(exist ? "up --no-recreate --yes" : "up --yes")]
+    let line: String = (start + [command("wait", wanted.services)]).joined(separator: " && ")
     // Nodes that a repair has stopped need their new settings first.
     return try journal().isOpen && !stopped.isEmpty
       ? refusal(ofOpenRepair: "\(reason), and a repair is unfinished")

@@ -23,7 +23,7 @@ extension ClusterRepair {
   /// From 1.38 on a server reports async replication as on, so nothing is sent to it.
   private func startFill() throws {
     let node = try readyNode()
-    try protectIfQuorumIsBack()
+    try finishStart()
     let replicated = try collections(on: node).filter { $0.factor > 1 }
     let journal: RepairJournal = try journal()
     let emptied: [String] = journal.isOpen ? journal.aside : []
@@ -40,7 +40,7 @@ extension ClusterRepair {
     }
     let others: [CollectionSchema] = replicated.filter { collection in
       !off.contains(collection.name)
-        && (collection.isAsync || journal.deletionStrategies[collection.name] != nil)
+        && (collection.isAsync || journal.uncheckedCollections.contains(collection.name))
     }
     let mayDiffer: [CollectionSchema] =
       try replicated.filter { off.contains($0.name) } + checkable(others)
@@ -67,7 +67,7 @@ extension ClusterRepair {
   /// Fails if async replication would decide the conflicts of a collection that was not checked.
   private func requireManualStrategy(in name: String) throws {
     guard DeletionStrategy.isAutomatic(try journal().deletionStrategies[name]),
-      try appliesStrategyAtOnce() != true
+      appliesStrategyAtOnce() != true
     else { return }
     throw refusal(
       .replicasSilent,
@@ -151,10 +151,11 @@ extension ClusterRepair {
   /// `emptied` has, by collection, the services whose replica the caller has just emptied.
   package func readRepair(emptied: [String: [String]] = [:]) throws {
     try wait(for: nodes)
+    try finishStart()
     let all = try collections(on: nodes[0]).filter { $0.factor > 1 }
     let partitions = try all.flatMap { try self.partitions(of: $0, on: nodes[0]) }
     let unequal = try partitions.filter(replicasDiffer)
-    let names = Set(unequal.map(\.collection)).union(try journal().deletionStrategies.keys)
+    let names = Set(unequal.map(\.collection)).union(try journal().uncheckedCollections)
     let cleared = try settleMissedDeletes(in: all.filter { names.contains($0.name) }) { name in
       emptied[name] ?? []
     }

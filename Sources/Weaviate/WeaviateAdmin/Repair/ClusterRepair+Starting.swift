@@ -13,7 +13,6 @@ extension ClusterRepair {
         crash = watch.crash(at: host.now) { try? inspection(of: node) }
         return crash == nil ? "\(node.service) is not \(state)" : nil
       }
-      try protectIfQuorumIsBack()
       guard problem != nil || crash != nil else { continue }
       for line in (try? logs(of: [node], "--tail", "10")) ?? [] { host.log("  \(line)") }
       throw RepairError.failed(
@@ -28,11 +27,8 @@ extension ClusterRepair {
   func waitUntil(_ state: String, _ node: RepairNode, within seconds: Double) throws
     -> Bool
   {
-    let problem: String? = try poll(for: seconds) {
-      try protectIfQuorumIsBack()
-      return try isReady(node, state) ? nil : "\(node.service) is not \(state)"
-    }
-    return problem == nil
+    try poll(for: seconds) { try isReady(node, state) ? nil : "\(node.service) is not \(state)" }
+      == nil
   }
 
   /// A start of the stopped nodes, with which some running ones start anew.
@@ -60,15 +56,22 @@ extension ClusterRepair {
       throw refusal(ofOpenRepair: "a repair is unfinished")
     }
     try requireDataSurvives(.recreation, of: part?.renewed ?? allServers)
+    let exposure: StartExposure = try exposureOfStart()
+    if exposure == .replication { try requireReplicationSwitch(renewing: part?.renewed ?? nodes) }
+    for line in options.isConfirmed ? [] : try forecastOfStart() { host.log(line) }
     let change: String = part?.renewed == [] ? "" : "apply the compose file, and "
-    let risks: [String] = options.isConfirmed ? [] : try forecastOfStart()
-    for risk in risks { host.log("warning: \(risk)") }
     try confirm("\(change)start the nodes with their old addresses")
-    try protectFromMissedDeletes(starting: nodes)
-    let early: [RepairNode] = try restoreQuorum(before: part)
-    if var part {
-      part.renewed.removeAll(where: early.contains)
-      part.restarted.removeAll(where: early.contains)
+    // The start waits for the nodes then, and they wait for their modules.
+    if exposure != .none { try startServicesOfNodes(renewing: part == nil) }
+    if exposure == .replication {
+      try startWithoutReplication(part ?? PartialStart())
+      try awaitProtection()
+      guard part == nil else { return }
+    } else {
+      try finishStart()
+      try protectFromMissedDeletes(starting: nodes)
+    }
+    if let part {
       let stopped = try nodes.filter {
         try !(part.renewed + part.restarted).contains($0)
           && inspection(of: $0)?["State"]?["Running"]?.bool == false
@@ -78,30 +81,20 @@ extension ClusterRepair {
       try up(nodes, wholeProject: true)
     }
     try awaitProtection()
-    try mendSwap()
-    guard try self.journal().awaitsProtection else { return }
-    host.log(
-      "warning: the collections could not be protected from missed deletes yet; as soon as the "
-        + "nodes are ready, run `\(command("fill --read --yes"))`")
-    logStoppedClients()
   }
 
-  /// Starts only a majority, so that the collections are protected before the other nodes start.
-  ///
-  /// Returns the nodes that it has started; none if no protection is due.
-  private func restoreQuorum(before whole: PartialStart?) throws -> [RepairNode] {
-    guard try journal().awaitsProtection else { return [] }
-    var part: PartialStart = whole ?? PartialStart()
-    let renewed: [RepairNode] = whole?.renewed ?? (isComposed ? nodes : [])
-    let early: [RepairNode] = try nodesForQuorum().filter { node in
-      try renewed.contains(node) || inspection(of: node) != nil
+  /// Ends a start; it fails unless the collections are protected, since a later step may start clients.
+  private func awaitProtection() throws {
+    try mendSwap()
+    guard try journal().isStarting else { return logHeldClients() }
+    if try poll(for: 60, { try readyNodes().isEmpty ? "the cluster has no quorum" : nil }) != nil {
+      try readdress(isCertain: false)
     }
-    guard !early.isEmpty else { return [] }
-    host.log("starting \(early.list) first, for a quorum")
-    (part.renewed, part.restarted) = (early.filter(renewed.contains), [])
-    try up(part, starting: early.filter { !renewed.contains($0) })
-    try awaitProtection()
-    return early
+    try run {
+      try wait(for: nodes)
+    } finally: {
+      try finishStart()
+    }
   }
 
   /// Fails if new containers of some nodes would lose data; without any, of all servers.
@@ -125,7 +118,7 @@ extension ClusterRepair {
   }
 
   /// Gives nodes that have just started new addresses, if they got each other's.
-  private func mendSwap() throws {
+  func mendSwap() throws {
     for node in nodes where try !waitUntil("live", node, within: 20) {
       host.log("warning: \(node.service) does not answer on its port \(node.innerPort) yet")
     }
@@ -199,6 +192,7 @@ extension ClusterRepair {
       try restart(other)
     }
     try wait(for: wanted)
+    try finishStart()
   }
 
   /// Applies the compose file to one node after the other, each when the last one is back.
@@ -264,6 +258,7 @@ extension ClusterRepair {
       throw RepairError.unexpected("\(problem) with their new addresses")
     }
     host.log("the nodes have new addresses, and none is trying to join")
+    try finishStart()
   }
 
   /// Starts the nodes that the others join, and when they respond, the rest.

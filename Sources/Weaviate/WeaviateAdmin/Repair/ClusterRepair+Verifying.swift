@@ -16,6 +16,7 @@ extension ClusterRepair {
           + "\(journal.aside.joined(separator: ", ")) is not in the cluster yet")
     }
     try wait(for: nodes)
+    try requireFinishedStart()
     guard try !areAddressesSwapped() else {
       throw RepairError.failed(
         "the repair is not complete: nodes have each other's IP address",

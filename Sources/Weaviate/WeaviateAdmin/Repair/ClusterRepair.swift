@@ -32,6 +32,7 @@ package struct ClusterRepair: Sendable {
   /// What one command has found out so far.
   final class Memory: Sendable {
     let isConfirmed = Atomic<Bool>(false)
+    let hasNamedHold = Atomic<Bool>(false)
     /// The base URL of each service.
     let routes = Mutex<[String: String]>([:])
     /// The keys of each service, in the order in which they are tried.
@@ -58,9 +59,8 @@ package struct ClusterRepair: Sendable {
   /// Reads the nodes from the engine.
   package init(_ options: Options, host: any RepairHost, transport: any NodeTransport) throws {
     (self.options, self.host, self.transport) = (options, host, transport)
-    // A report takes its files from the containers, which name the settings of a stopped rebuild.
-    if let index = options.compose.dropFirst().firstIndex(where: { $0.hasSuffix(Self.rebuildFile) })
-    {
+    // A report takes its files from the containers, which may have temporary settings.
+    if let index = options.compose.dropFirst().firstIndex(where: Self.isTemporaryFile) {
       self.options.compose.removeSubrange(index - 1...index)
     }
     guard isComposed else {

@@ -1,4 +1,5 @@
 import JSON
+import Synchronization
 import Weaviate
 
 /// Tells which services of a compose project use the nodes.
@@ -42,7 +43,7 @@ enum ProjectClients {
   }
 }
 
-/// Keeping the project's clients from writing while data moves.
+/// Stopping the project's clients while data moves, or their reads could decide a conflict.
 extension ClusterRepair {
   /// The running containers of clients, each with its service.
   func runningClients() throws -> [String: String] {
@@ -55,17 +56,25 @@ extension ClusterRepair {
     return running
   }
 
+  /// The services that a node names in an address.
+  var servicesNamedByNodes: [String] {
+    let all: [String: JSONValue] = config["services"]?.members ?? [:]
+    let named = Set(nodes.flatMap { ProjectClients.mentions(all[$0.service], inAddresses: true) })
+    return all.keys.filter { !named.isDisjoint(with: ProjectClients.names(of: $0, all[$0])) }
+  }
+
+  /// The clients that no command may start now.
+  func heldClients() throws -> [String] {
+    try canReadsDecide() ? ProjectClients.services(in: config, nodes: nodes.services) : []
+  }
+
   /// The other services that are down, and that a start of the nodes leaves so.
   ///
   /// A stop can give any exit status, so only what a node names in an address is started.
   func servicesLeftDown() throws -> [String] {
-    let all: [String: JSONValue] = config["services"]?.members ?? [:]
-    let named = Set(nodes.flatMap { ProjectClients.mentions(all[$0.service], inAddresses: true) })
+    let all = Set((config["services"]?.members ?? [:]).keys)
     let isProjectDown: Bool = try nodes.allSatisfy { try inspection(of: $0) == nil }
-    return try Set(all.keys).subtracting(nodes.services).sorted().filter { service in
-      guard named.isDisjoint(with: ProjectClients.names(of: service, all[service])) else {
-        return false
-      }
+    return try all.subtracting(nodes.services + servicesNamedByNodes).sorted().filter { service in
       guard let container = try inspection(ofService: service) else { return !isProjectDown }
       return container["State"]?["Status"]?.string == "exited"
     }
@@ -94,10 +103,17 @@ extension ClusterRepair {
     try docker(["stop"] + clients.keys.sorted())
   }
 
-  /// Starts the clients that the repair stopped.
+  /// Starts the clients after a step that may be part of a larger repair, which starts them itself.
+  func resumeClientsUnlessRepairing() throws {
+    let journal: RepairJournal = try journal()
+    if !journal.isOpen, journal.rebuilding.isEmpty, !host.isInterrupted { try resumeClients() }
+  }
+
+  /// Starts the clients that the repair stopped, unless their reads could decide a conflict.
   func resumeClients() throws {
     let clients = try journal().clients
     guard !clients.isEmpty, try !journal().awaitsAccess else { return }
+    guard try !canReadsDecide() else { return logHeldClients() }
     let renews: Bool = try journal().hasNewKeys
     if renews { try renew(clients) }
     for (id, service) in clients.sorted(by: { $0.key < $1.key })
@@ -134,11 +150,22 @@ extension ClusterRepair {
   func startCommand(_ services: [String]) -> String {
     let exist: Bool = services.allSatisfy { (try? inspection(ofService: $0)) != nil }
     let verb: [String] = exist ? ["start"] : ["up", "-d", "--no-deps", "--no-recreate"]
-    return Self.shellLine(["docker"] + prefix + verb + services)
+    return dockerLine(verb + services)
+  }
+
+  /// Says, once in a command, what the clients wait for whose reads could decide a conflict.
+  func logHeldClients() {
+    guard let journal = try? journal(), !journal.clients.isEmpty,
+      let end = journal.awaitedByClients, !memory.hasNamedHold.exchange(true, ordering: .relaxed)
+    else { return }
+    host.log(
+      "the clients (\(Self.names(journal.clients))) stay stopped until \(end); do not start them, "
+        + "since their reads can undo deletes or destroy objects")
   }
 
   /// Says after a failure that clients are stopped.
   package func logStoppedClients() {
+    guard (try? journal())?.awaitedByClients == nil else { return logHeldClients() }
     guard let clients = try? journal().clients, let start = try? clientStart() else { return }
     host.log(
       "the clients (\(Self.names(clients))) stay stopped until `cluster verify` succeeds; "

@@ -48,6 +48,7 @@ package enum Refusal: String, Sendable {
   case noFreePorts = "no-free-ports"
   case onTmpfs = "on-tmpfs"
   case onNoVolume = "on-no-volume"
+  case startUnprotected = "start-unprotected"
 
   // MARK: Joining a split cluster
   case clusterSplit = "cluster-split"

@@ -34,7 +34,11 @@ package struct RepairJournal: Equatable, Sendable {
   /// By collection, the inactive tenants that must be checked before its strategy is restored.
   var uncheckedTenants: [String: [String]] = [:]
   /// Whether nodes were started without a quorum, so that the strategies have yet to be changed.
-  package var awaitsProtection: Bool = false
+  var awaitsProtection: Bool = false
+  /// Whether nodes may have the temporary variable that switches async replication off.
+  var pausesReplication: Bool = false
+  /// The collections in which a replica may hold an object that another has deleted.
+  var disputed: [String] = []
   /// The folder with the copies of kept objects, while these are written without their references.
   var rewrittenFolder: String?
   /// What the steps of the repair found lost, or maybe lost, each as a sentence.
@@ -129,14 +133,28 @@ package struct RepairJournal: Equatable, Sendable {
       + "`logtriage cluster fill --read --yes` resolves missed deletes, and then restores it"
   }
 
-  /// Whether a changed strategy waits for more than the check of inactive tenants.
-  package var hasUncheckedCollection: Bool {
-    deletionStrategies.keys.contains { uncheckedTenants[$0, default: []].isEmpty }
+  /// The collections whose changed strategy waits for more than the check of inactive tenants.
+  private var changedStrategies: [String] {
+    deletionStrategies.keys.filter { uncheckedTenants[$0, default: []].isEmpty }.sorted()
   }
+
+  package var hasUncheckedCollection: Bool { !changedStrategies.isEmpty }
+
+  /// Whether a start of nodes that may have missed deletes has steps left.
+  package var isStarting: Bool { awaitsProtection || pausesReplication }
+
+  /// What stopped clients wait for while their reads could undo deletes, as a clause; else nil.
+  package var awaitedByClients: String? {
+    if isStarting { return "the nodes are back, and the collections are protected" }
+    return disputed.isEmpty ? nil : "missed deletes in \(disputed.listed(max: 3)) are resolved"
+  }
+
+  /// The collections that the next check for missed deletes covers, even if their replicas agree.
+  var uncheckedCollections: Set<String> { Set(disputed).union(deletionStrategies.keys) }
 
   /// Whether a check for missed deletes has left something to restore, or clients to start.
   var hasUnfinishedCheck: Bool {
-    !deletionStrategies.isEmpty || rewrittenFolder != nil
+    !uncheckedCollections.isEmpty || rewrittenFolder != nil
       || !clients.isEmpty && !isOpen && rebuilding.isEmpty && !awaitsAccess
   }
 
@@ -183,27 +201,40 @@ package struct RepairJournal: Equatable, Sendable {
   var text: String {
     func list(_ texts: [String]) -> JSONValue { .array(texts.map(JSONValue.string)) }
     func number(_ value: Int?) -> JSONValue { value.map { .number(Double($0)) } ?? .null }
-    let members: [String: JSONValue] = [
-      "format": .number(1), "stage": .string(stage.rawValue), "aside": list(aside),
+    var members: [String: JSONValue] = [
+      "format": .number(1), "stage": .string(stage.rawValue),
       "schemas": .object(inventory.schemas.mapValues(JSONValue.array)),
       "shards": .array(inventory.shards.map(\.json)), "read": list(read.sorted()),
-      "restored": list(restored.sorted()), "accepted": list(accepted),
-      "clients": .object(clients.mapValues(JSONValue.string)), "switchedOn": list(switchedOn),
-      "losses": list(notedLosses), "left": list(left), "shared": .bool(isShared),
-      "voters": list(voters), "ended": number(ended), "verifiedLosses": list(verifiedLosses),
-      "rebuilding": list(rebuilding), "compressed": list(compressed),
-      "awaitsAccess": .bool(awaitsAccess), "apart": .bool(wereAllApart),
-      "unmended": .object(unmended.mapValues(number)), "doubtfulLosses": list(doubtfulLosses),
-      "awaited": list(awaited), "renewsClients": .bool(hasNewKeys),
-      "generation": number(generation), "guessedSettings": list(guessedSettings),
-      "revision": number(revision), "alreadyOnVolume": list(alreadyOnVolume),
+      "restored": list(restored.sorted()), "clients": .object(clients.mapValues(JSONValue.string)),
+      "ended": number(ended), "generation": number(generation), "revision": number(revision),
+      "unmended": .object(unmended.mapValues(number)),
       "deletionStrategies": .object(deletionStrategies.mapValues(JSONValue.string)),
       "uncheckedTenants": .object(uncheckedTenants.mapValues(list)),
-      "awaitsProtection": .bool(awaitsProtection),
       "rewrittenFolder": rewrittenFolder.map(JSONValue.string) ?? .null,
       "access": .object(inventory.access.mapValues(\.json)),
     ]
+    for (name, path) in Self.lists { members[name] = list(self[keyPath: path]) }
+    for (name, path) in Self.flags { members[name] = .bool(self[keyPath: path]) }
     return JSONValue.object(members.merging(vanished.members) { $1 }).line + "\n"
+  }
+
+  /// The lists of texts, and the flags, by their names in the file.
+  private static var lists: [String: WritableKeyPath<Self, [String]>] {
+    [
+      "aside": \.aside, "accepted": \.accepted, "switchedOn": \.switchedOn, "left": \.left,
+      "losses": \.notedLosses, "verifiedLosses": \.verifiedLosses, "voters": \.voters,
+      "doubtfulLosses": \.doubtfulLosses, "guessedSettings": \.guessedSettings,
+      "rebuilding": \.rebuilding, "compressed": \.compressed, "awaited": \.awaited,
+      "alreadyOnVolume": \.alreadyOnVolume, "disputed": \.disputed,
+    ]
+  }
+
+  private static var flags: [String: WritableKeyPath<Self, Bool>] {
+    [
+      "shared": \.isShared, "apart": \.wereAllApart, "awaitsAccess": \.awaitsAccess,
+      "renewsClients": \.hasNewKeys, "awaitsProtection": \.awaitsProtection,
+      "pausesReplication": \.pausesReplication,
+    ]
   }
 }
 
@@ -215,41 +246,32 @@ extension RepairJournal {
     else { return nil }
     func list(_ name: String) -> [String] { (value[name]?.elements ?? []).compactMap(\.string) }
     self.init()
+    for (name, path) in Self.lists { self[keyPath: path] = list(name) }
+    for (name, path) in Self.flags { self[keyPath: path] = value[name]?.bool ?? false }
     self.stage = stage
     inventory.schemas = (value["schemas"]?.members ?? [:]).mapValues(\.elements)
     inventory.shards = shards.elements.compactMap(ShardCopy.init)
     guard inventory.shards.count == shards.elements.count else { return nil }
-    (aside, accepted) = (list("aside"), list("accepted"))
     (read, restored) = (Set(list("read")), Set(list("restored")))
-    (switchedOn, rebuilding) = (list("switchedOn"), list("rebuilding"))
-    // Older releases listed what was left on purpose among the losses.
-    let noted: [String] = list("losses").filter {
-      list("left").isEmpty || !$0.contains(" were left in the volumes")
-    }
-    // They also listed guessed settings there.
-    let guessed: [String] = noted.filter { $0.hasSuffix(" guessed properties now") }
-    notedLosses = noted.filter { !guessed.contains($0) }
-    guessedSettings = list("guessedSettings") + guessed
-    (verifiedLosses, doubtfulLosses) = (list("verifiedLosses"), list("doubtfulLosses"))
-    (compressed, awaitsAccess) = (list("compressed"), value["awaitsAccess"]?.bool ?? false)
-    awaited = list("awaited")
-    alreadyOnVolume = list("alreadyOnVolume")
+    // Older releases listed among the losses what was left on purpose, and guessed settings.
+    if !left.isEmpty { notedLosses.removeAll { $0.contains(" were left in the volumes") } }
+    guessedSettings += notedLosses.filter { $0.hasSuffix(" guessed properties now") }
+    notedLosses = notedLosses.filter { !guessedSettings.contains($0) }
     deletionStrategies = (value["deletionStrategies"]?.members ?? [:]).compactMapValues(\.string)
       .filter { name, strategy in NodeQuery.isPlain(name + strategy) }
     uncheckedTenants = (value["uncheckedTenants"]?.members ?? [:]).mapValues { tenants in
       tenants.elements.compactMap(\.string).filter(TenantList.isPlain)
     }
-    awaitsProtection = value["awaitsProtection"]?.bool ?? false
+    // They noted only the changed strategies, and not which collections may have conflicts.
+    disputed = value["disputed"] == nil ? changedStrategies : disputed.filter(NodeQuery.isPlain)
     rewrittenFolder = value["rewrittenFolder"]?.string
-    hasNewKeys = value["renewsClients"]?.bool ?? false
     vanished = VanishedObjects(journal: value)
     generation = min(value["generation"]?.integer ?? 1, 1 << 50)
     revision = min(value["revision"]?.integer ?? 0, 1 << 50)
-    wereAllApart = value["apart"]?.bool ?? false
     unmended = (value["unmended"]?.members ?? [:]).compactMapValues(\.integer)
     inventory.access = (value["access"]?.members ?? [:]).mapValues(AccessList.init)
-    (left, voters, ended) = (list("left"), list("voters"), value["ended"]?.integer)
-    isShared = value["shared"]?.bool ?? inventory.settings().values.contains { $0.count > 1 }
+    ended = value["ended"]?.integer
+    if value["shared"] == nil { isShared = inventory.settings().values.contains { $0.count > 1 } }
     clients = (value["clients"]?.members ?? [:]).compactMapValues(\.string)
   }
 }

@@ -17,21 +17,6 @@ enum DeletionStrategy {
 extension ClusterRepair {
   /// The time that each change of the strategy got on real servers.
   private static let schemaChangeSeconds = 3.0
-  /// Older nodes keep the strategy that they had at their start, whatever their schema shows.
-  private static let firstReleaseWithLiveStrategy: [Int] = [1, 28, 5]
-
-  /// Whether all nodes follow a changed strategy without a restart; nil if a version is unknown.
-  func appliesStrategyAtOnce() throws -> Bool? {
-    let releases: [[Int]] = try nodes.map { node in
-      let version: String = JSONValue(try send(node, "/v1/meta").body)?["version"]?.string ?? ""
-      return version.split(separator: ".").compactMap { Int($0.prefix(while: \.isNumber)) }
-    }
-    let isOld: Bool = releases.contains { release in
-      !release.isEmpty && release.lexicographicallyPrecedes(Self.firstReleaseWithLiveStrategy)
-    }
-    if isOld { return false }
-    return releases.contains([]) ? nil : true
-  }
 
   /// Sets the strategy of some collections, and waits until the nodes have it.
   ///
@@ -145,6 +130,7 @@ extension ClusterRepair {
   /// The replicas of the chosen collections must agree. That says nothing about an inactive tenant:
   /// it may be the only one in which a client deleted objects while a node was down.
   func restoreDeletionStrategies(where isChosen: (String) -> Bool = { _ in true }) throws {
+    try record { $0.disputed.removeAll(where: isChosen) }
     let journal: RepairJournal = try journal()
     guard !journal.deletionStrategies.isEmpty else { return }
     let schema: [CollectionSchema] = try collections(on: readyNode())
@@ -167,7 +153,7 @@ extension ClusterRepair {
       }
       try record { ($0.deletionStrategies[name], $0.uncheckedTenants[name]) = (nil, nil) }
     }
-    guard !restored.isEmpty, try appliesStrategyAtOnce() == false else { return }
+    guard !restored.isEmpty, appliesStrategyAtOnce() == false else { return }
     host.log(
       "note: before 1.28.5, a node that started during the repair applies the original "
         + "deletionStrategy of \(restored.listed(max: 5)) only after its next restart")

@@ -56,12 +56,12 @@ extension ClusterRepair {
     }
     try run {
       // The steps were tested only with idle clients, and even a read can undo a missed delete.
-      if !suspected.isEmpty { try pause(clients) }
+      try record { $0.disputed = ($0.disputed + suspected.map(\.name)).distinct() }
+      if !suspected.isEmpty { try holdClients() }
       try finishRewrite(consent)
       try clear(suspected, of: &cleared, inactiveTenants: inactive, consent)
     } finally: {
-      let journal: RepairJournal = try journal()
-      if !journal.isOpen, journal.rebuilding.isEmpty, !host.isInterrupted { try resumeClients() }
+      try resumeClientsUnlessRepairing()
     }
     return cleared
   }

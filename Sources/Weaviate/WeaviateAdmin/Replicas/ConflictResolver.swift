@@ -85,7 +85,7 @@ struct ConflictResolver {
     let stuck: [DeleteConflict] = kept.filter { losesByTime($0) && hashed.contains($0.key) }
     let undecided: Set<String> = partlyChecked.union(
       (plan.open + stuck).map(\.partition.collection))
-    let canRead: Bool = try repair.appliesStrategyAtOnce() == true
+    let canRead: Bool = repair.appliesStrategyAtOnce() == true
     var unwritable = 0
     for conflict in kept {
       if canRead, !undecided.contains(conflict.partition.collection), !losesByTime(conflict) {

@@ -16,7 +16,7 @@ final class LaggingCluster: NodeTransport {
   private let state: Mutex<ReplicatedCollection>
 
   /// The data port of node N is published at this port plus N.
-  private static let dataPorts = 7100
+  static let dataPorts: Int = 7100
 
   /// `variables` are those of each container, and of its service.
   init(_ collection: ReplicatedCollection, isLoaded: Bool = true, variables: [String: String] = [:])

@@ -27,6 +27,8 @@ final class SimulatedCluster: RepairHost, NodeTransport {
   let user = Mutex<@Sendable (_ question: String) -> String?> { _ in nil }
   /// Answers a call of the engine in place of this one, unless it returns nil.
   let engine = Mutex<@Sendable (_ words: [String]) -> String?> { _ in nil }
+  /// The changes after which the command is killed, so that nothing it does has an effect.
+  let changesLeft = Mutex<Int>(.max)
   private let clock = Mutex(0.0)
   private let saved: [SavedResponse]
   private let replicas: [Replica]
@@ -148,6 +150,7 @@ final class SimulatedCluster: RepairHost, NodeTransport {
 
   func docker(_ call: EngineCall) throws -> String {
     let words = call.arguments
+    guard !isInterrupted else { throw RepairError.interrupted }
     if let output = engine.withLock({ $0 })(words) { return output }
     if words.contains("ls") { throw RepairError.unexpected("no such folder") }
     if words.contains(where: { $0.contains(ShardCopy.listing) }),
@@ -176,7 +179,12 @@ final class SimulatedCluster: RepairHost, NodeTransport {
 
   func size(of path: String) -> Int? { read(path)?.count }
   func read(_ path: String) -> String? { files.withLock { $0[path] } }
-  func write(_ text: String, to path: String) { files.withLock { $0[path] = text } }
+  func write(_ text: String, to path: String) {
+    guard !isInterrupted else { return }
+    files.withLock { $0[path] = text }
+    countChange()
+  }
+  func countChange() { changesLeft.withLock { $0 -= 1 } }
   func entries(of folder: String) -> [String] {
     let prefix: String = folder == "." ? "" : folder + "/"
     let paths: [String] = files.withLock { Array($0.keys) }
@@ -201,7 +209,7 @@ final class SimulatedCluster: RepairHost, NodeTransport {
   var now: Double { clock.withLock { $0 } }
   /// Nothing changes here, so one pause ends every wait.
   func pause(_ seconds: Double) { clock.withLock { $0 += 1000 } }
-  var isInterrupted: Bool { false }
+  var isInterrupted: Bool { changesLeft.withLock { $0 <= 0 } }
   func ask(_ question: String) -> String? { user.withLock { $0 }(question) }
   func log(_ line: String) { lines.withLock { $0.append(line) } }
   var printed: String { lines.withLock { $0.joined(separator: "\n") } }
