@@ -7,7 +7,11 @@ applies-to: weaviate
 evidence:
   - {finding: weaviate/fill-open, decisive: true, counts: 2}
 requires: [weaviate/fill-open]
-leads-to: [docker/service-stopped, weaviate/replicas-diverged, weaviate/replicas-catching-up]
+leads-to:
+  - docker/service-stopped
+  - weaviate/replicas-diverged
+  - weaviate/replicas-catching-up
+  - weaviate/async-replication-off
 explains: [a-stopped-service, weaviate/replicas-lag, weaviate/replication/*]
 remedy:
   title: Continue the repair, unless it is still running

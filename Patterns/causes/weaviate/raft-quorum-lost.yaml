@@ -84,8 +84,8 @@ remedy:
             RAFT_JOIN on every node
     - do: Start all nodes, with their volumes as they are
       why: >-
-        if deletes may have been missed, logtriage cluster up stops the clients until a majority is
-        back and the collections are protected
+        if deletes may have been missed, logtriage cluster up stops the clients, and keeps async
+        replication off until the collections are protected
       command: '{cluster:up}'
     - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
       why: nodes that start together can get each other's old address; they then exit after ten minutes

@@ -4,6 +4,7 @@ import Docker
 import Findings
 import Remedies
 import StackModel
+import WeaviateAdmin
 
 /// Completes the remedy of any cause, so that all members run and stay together after it.
 struct ClusterPlan {
@@ -161,13 +162,16 @@ struct ClusterPlan {
       let names = rest.map(\.service.service).joined(separator: ", ")
       remedy.steps.insert(Remedy.Step("\(verb) \(names)", operations: rest), at: index)
     }
-    guard let start = step(running: up, for: own) else { return nil }
+    let fills: Bool = remedy.steps.contains { $0.runs(.fill) }
+    guard let start = step(running: up, for: own, beforeFill: fills) else { return nil }
     remedy.steps.insert(start, at: first)
     return remedy
   }
 
   /// The step for some operations on nodes, which also starts the members that are stopped.
-  private func step(running up: ClusterCall, for operations: [ContainerOperation]) -> Remedy.Step? {
+  private func step(running up: ClusterCall, for operations: [ContainerOperation], beforeFill: Bool)
+    -> Remedy.Step?
+  {
     let stopped = nodes.filter { $0.inspection?.state.isRunning == false }
     let all =
       (operations.filter(\.recreates) + operations
@@ -181,6 +185,13 @@ struct ClusterPlan {
       let rejoin = base.values.clusterCalls[ClusterVerb.rejoin.name]
     {
       calls.append(rejoin.adding(["--yes", names[0]]))
+    }
+    // Old nodes ignore the protection of a start, so no client may run before the check.
+    let isOld: Bool = (base.products["weaviate"] ?? []).contains(where: ClusterRepair.keepsStrategy)
+    if isOld, !beforeFill, !stopped.isEmpty,
+      let fill = base.values.clusterCalls[ClusterVerb.fill.name]
+    {
+      calls.append(fill.adding(["--read", "--yes"]))
     }
     let named: [String] = all.filter { $0.verb == all[0].verb }.map(\.service.service)
     let task =

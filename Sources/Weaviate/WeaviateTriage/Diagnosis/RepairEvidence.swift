@@ -149,16 +149,24 @@ package struct RepairEvidence: Sendable {
     }
   }
 
+  /// What the stopped clients wait for, if their reads could undo deletes; else nil.
+  func clientNote(running: Set<String>) -> String? {
+    let stopped: [String] = pausedClients.subtracting(running).sorted()
+    guard !stopped.isEmpty, let end = journal.awaitedByClients else { return nil }
+    return "The clients (\(stopped.listed(max: 3))) stay stopped until \(end)."
+  }
+
   /// The finding that a repair of replicas was begun, and has not put back what it changed.
   ///
   /// Clients that were started by hand leave it open only while the replicas differ.
   func unfinishedFill(running: Set<String>, replicasDiffer: Bool, hasLeader: Bool) -> [Finding] {
     // Until the quorum is back, its loss is the fault, and no repair of replicas can run.
-    guard !journal.isOpen, !waitsForEnd, hasLeader || !journal.awaitsProtection else { return [] }
+    guard !journal.isOpen, !waitsForEnd, hasLeader || !journal.isStarting else { return [] }
     let stopped: [String] = pausedClients.subtracting(running).sorted()
     // A strategy that only waits for inactive tenants does no harm, and has its own warning.
     let isChanged: Bool =
-      journal.hasUncheckedCollection || replicasDiffer && journal.deletionStrategyNote != nil
+      journal.isStarting || journal.hasUncheckedCollection
+      || replicasDiffer && journal.deletionStrategyNote != nil
     guard !stopped.isEmpty || isChanged || replicasDiffer && !pausedClients.isEmpty else {
       return []
     }

@@ -159,6 +159,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
         == true
     if !isEmptiedByRepair, let warning = recent.emptyStartWarning { caveats.append(warning) }
     if let left = repair?.journal.leftNote() { caveats.append("The \(left).") }
+    if let note = repair?.clientNote(running: running) { caveats.append(note) }
     if let note = repair?.journal.deletionStrategyNote { caveats.append("Warning: \(note).") }
     if !secure.allSatisfy(respondingServices.contains) {
       caveats.append(

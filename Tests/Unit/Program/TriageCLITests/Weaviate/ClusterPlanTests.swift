@@ -98,6 +98,21 @@ struct ClusterPlanTests {
     #expect(report.contains("keeps the IP addresses") == (names.count > 1))
   }
 
+  @Test(arguments: [("1.27.27", true), ("1.32.5", false)])
+  func oldNodesAreCheckedBeforeAClientStarts(release: String, isChecked: Bool) throws {
+    var stack = Self.stack(["a", "b", "c"])
+    stack.files["compose.yaml"]?.replace("1.32.5", with: release)
+    for index in stack.containers.indices {
+      stack.containers[index].replace("1.32.5", with: release)
+      stack.containers[index].replace(
+        #""running","Running":true"#,
+        with: #""exited","Running":false,"ExitCode":143,"FinishedAt":"\#(MadeStack.time(90))""#)
+    }
+    let report = try stack.report()
+    #expect(report.contains("logtriage cluster up"), "\(report)")
+    #expect(report.contains("logtriage cluster fill") == isChecked, "\(report)")
+  }
+
   /// A node with a gap that an earlier report has seen, and a test that did or did not end.
   private static func damaged(_ record: String, reading: String) -> WeaviateStack {
     var stack = stack(["a"])

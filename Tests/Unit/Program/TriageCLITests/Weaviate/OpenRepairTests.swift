@@ -47,10 +47,23 @@ struct OpenRepairTests {
   @Test(arguments: [
     (#""clients":{"1":"shop"}"#, true), (#""clients":{}"#, false),
     (#""deletionStrategies":{"Article":"TimeBasedResolution"}"#, true),
+    (#""pausesReplication":true"#, true),
   ])
   func `An interrupted repair of replicas is the answer`(member: String, isOpen: Bool) throws {
     let text = try report(["repair": #"{"format":1,"stage":"none","shards":[],\#(member)}"#])
     #expect(text.contains("[weaviate/fill-unfinished]") == isOpen, "\(text)")
+  }
+
+  @Test(arguments: [
+    (#""disputed":["Article"]"#, "missed deletes in Article are resolved"),
+    (#""awaitsProtection":true"#, "the nodes are back"), (#""disputed":[]"#, nil),
+  ])
+  func `A report says what clients wait for whose reads could undo deletes`(
+    member: String, end: String?
+  ) throws {
+    let journal = #"{"format":1,"stage":"none","shards":[],"clients":{"1":"shop"},\#(member)}"#
+    let text = try report(["repair": journal])
+    #expect(text.contains("(shop) stay stopped until \(end ?? "")") == (end != nil), "\(text)")
   }
 
   @Test(arguments: [("moved", true), ("recovered", true), ("finished", false), ("x", false)])
