@@ -332,6 +332,11 @@
       addresses. It refuses an image that is older than a node's container. Other stopped services
       stay stopped, unless a node needs it. If nodes are named, only these get new containers, and
       no client is started.
+    - >-
+      If a node may have missed deletes, it first sets the deletionStrategy NoAutomatedResolution.
+      Without a quorum, it stops the clients for that, and may recreate all nodes twice, even with
+      --no-recreate: first with async replication off. Before 1.28.5, the clients stay stopped until
+      `cluster fill` has resolved the missed deletes.
     - *repair-step
   examples:
     - logtriage cluster up --yes
