@@ -137,7 +137,7 @@ extension ClusterRepair {
       let folder: String = first.folderPrefix == "/" ? first : String(first.folderPrefix.dropLast())
       throw refusal(
         ofLosing: Self.phrase("backup", lost), in: folder, place, container,
-        next: "Mount that folder at \(folder)")
+        addsFiles: true, next: "Mount that folder at \(folder) if it is not mounted yet")
     }
     for folder in files.folders where folder.path != dataPath {
       let held: [String] = try holdings(in: folder, place, of: container)
@@ -169,9 +169,11 @@ extension ClusterRepair {
   }
 
   /// The refusal for files that no command moves; `next` says what to do with their copy.
+  ///
+  /// Backups can be added to an earlier copy; the files of a shard must not be mixed with older ones.
   private func refusal(
     ofLosing held: [String], in folder: String, _ place: FilePlace, _ container: NodeContainer,
-    next: String
+    addsFiles: Bool = false, next: String
   ) -> RepairError {
     let service: String = container.node.service
     let target = "\(service)-\(folder.lastPathPart ?? "files")"
@@ -181,7 +183,8 @@ extension ClusterRepair {
       ? ["docker", "cp", "\(id):\(folder)/.", "-"]
       : ["docker", "exec", id, "tar", "-C", folder, "-cf", "-", "."]
     let copy: String =
-      Self.shellLine(["mkdir", target]) + " && " + Self.shellLine(packing) + " | "
+      Self.shellLine(["mkdir"] + (addsFiles ? ["-p"] : []) + [target]) + " && "
+      + Self.shellLine(packing) + " | "
       + Self.shellLine(["tar", "-C", target, "-xf", "-"])
     let danger: String =
       place == .disk
