@@ -125,7 +125,7 @@ extension ClusterRepair {
     try keepOlder(file)
     host.remove(file)
     try host.rename(draft, to: file)
-    host.log("saved \(file) (\(size) bytes, \(saved.count) shards with objects)")
+    host.logProgress("saved \(file) (\(size) bytes, \(saved.count) shards with objects)")
     return saved
   }
 

@@ -37,7 +37,7 @@ extension ClusterRepair {
     let begun = try journal()
     if begun.stage >= .recovered, named.services.allSatisfy(begun.aside.contains) {
       if let note = begun.vanishedNote(serveOld: command("serve-old")) { return host.log(note) }
-      return host.log("the old data is in the cluster, as \(journalPath) says; nothing to do")
+      return host.logProgress("the old data is in the cluster, as \(journalPath) says; nothing to do")
     }
     try requireMoved(begun)
     let emptied: [RepairNode] = nodes.filter {
@@ -74,7 +74,7 @@ extension ClusterRepair {
     try requireSettled(asking: target)
     try copyAccess(to: target)
     try record { $0.stage = .recovered }
-    host.log("each collection and each shard of the inventory is accounted for")
+    host.logProgress("each collection and each shard of the inventory is accounted for")
   }
 
   /// Opens the old data of nodes and leaves it open; `show` gets where it is, and how to close it.

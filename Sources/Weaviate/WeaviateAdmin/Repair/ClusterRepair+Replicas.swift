@@ -46,7 +46,7 @@ extension ClusterRepair {
       try replicated.filter { off.contains($0.name) } + checkable(others)
     let cleared = try settleMissedDeletes(in: mayDiffer) { _ in emptied }
     guard !off.isEmpty else {
-      return host.log(
+      return host.logProgress(
         "the replicas have the same ids and versions, or async replication is already syncing them")
     }
     for name in off {

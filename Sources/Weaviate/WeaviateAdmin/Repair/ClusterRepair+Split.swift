@@ -28,14 +28,14 @@ extension ClusterRepair {
       if isApart { (journal.stage, journal.restored) = (.stopped, []) }
       guard journal.stage < .moved else {
         if options.isConfirmed { try record { $0 = journal } }
-        return host.log("the data of \(wanted.list) is set aside")
+        return host.logProgress("the data of \(wanted.list) is set aside")
       }
     } else {
       if goesOn { try requireCopied(earlier) }
       if goesOn || earlier.stage == .finished { settled = try nodes(earlier.aside) }
       guard let planned = try plan(settingAside: wanted, leaving: leaving, settled: settled) else {
         if options.isConfirmed { try record { $0.stage = .none } }
-        return host.log("the data of \(wanted.list) is set aside")
+        return host.logProgress("the data of \(wanted.list) is set aside")
       }
       journal = planned
     }
@@ -75,7 +75,7 @@ extension ClusterRepair {
       $0.inventory.shards += Self.missing($0.inventory.withoutDamaged(present), in: listed)
     }
     let inventory = try self.journal().inventory
-    host.log(
+    host.logProgress(
       "all nodes are stopped; \(journalPath) lists \(inventory.settings().count) collections and "
         + "\(inventory.shards.count) shards with objects")
   }

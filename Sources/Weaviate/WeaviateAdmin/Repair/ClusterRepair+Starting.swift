@@ -235,7 +235,7 @@ extension ClusterRepair {
           .map { "\($0.service) is not ready" }
       }
       guard problem != nil, try isJoining() else {
-        return host.log("no node is trying to join; the addresses stay as they are")
+        return host.logProgress("no node is trying to join; the addresses stay as they are")
       }
     }
     try requireRestartable(nodes)

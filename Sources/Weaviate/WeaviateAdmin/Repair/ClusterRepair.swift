@@ -127,7 +127,7 @@ package struct ClusterRepair: Sendable {
   func confirm(_ plan: String) throws -> Consent {
     guard options.isConfirmed else { throw RepairError.notConfirmed(plan) }
     memory.isConfirmed.store(true, ordering: .relaxed)
-    host.log("going to \(plan)")
+    host.logPlan("going to \(plan)")
     return Consent()
   }
 

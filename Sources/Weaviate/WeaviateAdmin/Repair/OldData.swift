@@ -31,7 +31,7 @@ final class OldData {
   /// Starts the node twice: the start under another name makes the shards of others readable.
   func open() throws {
     let name = try repair.name(of: owner)
-    repair.host.log("opening \(node.service)")
+    repair.host.logProgress("opening \(node.service)")
     for name in ["old", name] {
       close()
       var settings: [String] = [

@@ -93,7 +93,7 @@ extension ClusterRepair {
 
   /// Stops clients; the journal has them first, so that no kill makes the repair forget one.
   func pause(_ clients: [String: String], until end: String = "the repair is verified") throws {
-    host.log("any other program that uses Weaviate must pause until \(end)")
+    host.logProgress("any other program that uses Weaviate must pause until \(end)")
     guard !clients.isEmpty else { return }
     try record { journal in
       // Whoever has started a waiting client has accepted its access.
@@ -125,7 +125,7 @@ extension ClusterRepair {
       journal.clients = [:]
       journal.hasNewKeys = false
     }
-    host.log("started the clients again: \(Self.names(clients))")
+    host.logProgress("started the clients again: \(Self.names(clients))")
   }
 
   /// Starts clients with the settings of the compose file; `docker start` would keep a dead key.

@@ -35,8 +35,17 @@ package protocol RepairHost: Sendable {
   var isInterrupted: Bool { get }
   /// Shows one line to the user at once.
   func log(_ line: String)
+  /// Shows what a command is about to change.
+  func logPlan(_ line: String)
+  /// Shows a line that asks nothing of the user, and that a short output may leave out.
+  func logProgress(_ line: String)
   /// Asks the user, and returns the answer in lower case; nil without a terminal.
   func ask(_ question: String) -> String?
+}
+
+extension RepairHost {
+  package func logPlan(_ line: String) { log(line) }
+  package func logProgress(_ line: String) { log(line) }
 }
 
 /// One call of `docker`.

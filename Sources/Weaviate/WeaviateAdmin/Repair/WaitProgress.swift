@@ -58,7 +58,7 @@ extension ClusterRepair {
         let minutes: Int? = progress.secondsLeft.map { Int(min($0 / 60, 1e6)) + 1 }
         let rest: String = minutes.map { ", about \(Phrase.number($0)) min left" } ?? ""
         // The advice behind a semicolon is for a problem that stays.
-        host.log("waiting: \(found.phrase.prefix { $0 != ";" })\(rest)")
+        host.logProgress("waiting: \(found.phrase.prefix { $0 != ";" })\(rest)")
         nextMessage = host.now + 20
       }
       // A comparison of many objects must leave the nodes time for the work that it waits for.
