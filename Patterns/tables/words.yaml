@@ -90,6 +90,18 @@
 - name: proposals/node-names
   words: [nodename, nodeid, brokerid, clusterid, clustername, clusterhostname]
 
+# MismatchSource: how servers say, in lower case, that a user who has logged in may not do something
+- name: login/permission-missing
+  words: [insufficient permission, insufficient privilege, insufficient scope, insufficient_scope,
+    missing permission, lacks permission, lacks the permission, not have permission,
+    not have the required permission, has no permissions, permission denied for table,
+    permission denied for schema, permission denied for database, command denied to user,
+    not authorized to perform, not authorized on, is unauthorized for, authorization denied]
+
+# SecretMismatches: the words in the name of a secret that has all rights
+- name: login/all-rights
+  words: [ROOT, ADMIN, MASTER, SUPERUSER]
+
 # SystemErrors
 - name: rules/system-errors
   words: [Permission denied, Operation not permitted, Read-only file system, No space left on device, Disk quota exceeded,

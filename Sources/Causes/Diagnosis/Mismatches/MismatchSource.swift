@@ -1,4 +1,5 @@
 import Basics
+import BuiltInPatterns
 import Findings
 import Health
 import StackModel
@@ -92,6 +93,9 @@ struct MismatchSource {
     let texts =
       [line?.evidence.text].compactMap { $0 }
       + lines(of: showing).filter { $0.severity >= .warning }.flatMap(\.samples).map(\.text)
+    if [.user, .password, .sharedSecret].contains(mismatch.kind), hasLoggedIn(line, texts) {
+      return nil
+    }
     let mentions = texts.map(mismatch.mention)
     let isNamed = mentions.contains(.this)
     guard isNamed || !mentions.contains(.another) else { return nil }
@@ -113,6 +117,18 @@ struct MismatchSource {
     }
     if showing.isEmpty, !isOfItsClass { return isNamed ? .named : .silent }
     return isNamed ? .sameClassAndNamed : showing.isEmpty ? .silent : .sameClass
+  }
+
+  private static let missingPermission: [String] = BuiltInPatterns.words("login/permission-missing")
+
+  /// Whether a client lacks a permission, which a server says only after a login that has worked.
+  ///
+  /// The server's lines may be about another client, so they yield to the client's own refused login.
+  private func hasLoggedIn(_ own: DecisiveLine?, _ texts: [String]) -> Bool {
+    let isRefused: Bool = own?.failureClass == .wrongCredentials
+    return texts.prefix(isRefused ? 1 : texts.count).contains { text in
+      Self.missingPermission.contains(where: text.lowercased().containsBytes)
+    }
   }
 
   /// Whether a text says that a product is out of reach, which no answer of that product does.

@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import ComposeFile
 import Redaction
 
@@ -36,7 +37,7 @@ struct SecretMismatches {
   /// A token or key of a server whose product is not known, which its client lacks.
   private func sharedSecret(_ connection: Connection) -> SettingMismatch? {
     guard let server = stack.server(of: connection), stack.accounts(of: server) == nil,
-      !connection.isUpstream
+      !connection.isUpstream, WeaviateNode(server)?.hasUnlistedKeys != true
     else { return nil }
     let (own, demanded) = (secrets(of: service), secrets(of: server))
     let lacking = demanded.filter { secret in
@@ -73,15 +74,28 @@ struct SecretMismatches {
     // Two programs may each have a SECRET_KEY of their own, but a token of one name is for each other.
     let isShared = wrong.name == right.name && wrong.words.last == "TOKEN"
     let place = right.value.place
+    // The client's own key may be one with fewer rights, which the server keeps in its data.
+    let gainsRights: Bool =
+      Self.hasAllRights(right) && !Self.hasAllRights(wrong)
+      && !others.contains { $0.name == wrong.name && $0.text == right.text }
+    let correction = SettingMismatch.Correction(wrong.value, like: right.value, isInURL: false)
     return SettingMismatch(
       kind: .sharedSecret, service: service.name, wrong: wrong.value,
       statement: wrong.text.isEmpty
         ? "\(wrong.name) is not set to the value of \(place)"
         : "\(wrong.value.settingName) differs from \(place)",
-      note: "\(server.name) expects that secret", certainty: isShared ? .possible : .doubtful,
+      note: gainsRights
+        ? "that secret has all rights, so check this one in \(server.name) first"
+        : "\(server.name) expects that secret", certainty: isShared ? .possible : .doubtful,
       connection: connection,
       server: server.name, source: right.evidence,
-      corrections: [SettingMismatch.Correction(wrong.value, like: right.value, isInURL: false)])
+      corrections: gainsRights ? [] : [correction])
+  }
+
+  private static let allRights: Set<String> = Set(BuiltInPatterns.words("login/all-rights"))
+
+  private static func hasAllRights(_ secret: Setting) -> Bool {
+    secret.words.contains { word in allRights.contains(String(word)) }
   }
 
   /// Whether another server of the service has a secret, which is then meant for that server.

@@ -75,6 +75,11 @@ package final class WeaviateNode {
   /// Whether a switch is on.
   package func isOn(_ variable: String) -> Bool { setting(variable)?.isTrue ?? false }
 
+  /// Whether it also accepts keys that its settings do not list: those of dynamic users, or tokens.
+  package var hasUnlistedKeys: Bool {
+    isOn("AUTHENTICATION_DB_USERS_ENABLED") || isOn("AUTHENTICATION_OIDC_ENABLED")
+  }
+
   /// Whether the release reads the `RAFT_*` settings; an unknown release counts as new.
   package var usesRaft: Bool { version?.isAtLeast(line: 25) ?? true }
 
