@@ -43,13 +43,23 @@ package struct PendingChanges: Sendable {
     changes += mounts(written, project) + removedMounts(written) + ports(written)
     downgrade = written.image.flatMap { downgrade(to: $0.value) }
     dataLeftBehind = dataLeftBehind(written, project)
+    guard dataLeftBehind == nil, let present = DataLocation(written, container)?.path,
+      container.mount(holding: present)?.type == "volume", written.dataPath != present,
+      let moved = changes.firstIndex(where: {
+        $0.path == "volumes.\(written.dataMount?.target ?? "")"
+      })
+    else { return }
+    // The volume with the data has only moved to another path.
+    changes[moved].isOfVolume = changes[moved].old != nil
   }
 
   private func dataLeftBehind(_ written: ComposeService, _ project: ComposeProject) -> String? {
     guard let present = DataLocation(written, container)?.path,
       let mount = container.mount(holding: present), mount.type != "tmpfs"
     else { return nil }
-    if let path = written.dataPath, path != present { return present }
+    if let path = written.dataPath, path != present {
+      return isSameFolder(path, of: written, project, as: present, on: mount) ? nil : present
+    }
     guard let new = written.mount(holding: present) else {
       return mount.isAnonymous ? nil : present
     }
@@ -59,6 +69,23 @@ package struct PendingChanges: Sendable {
     }
     let source = project.volumes.first { $0.name == new.source }?.givenName ?? new.source
     return new.kind != .tmpfs && mount.fits(new.kind, source) ? nil : present
+  }
+
+  /// Whether a new data path is the same folder of the same volume or host folder.
+  private func isSameFolder(
+    _ path: String, of written: ComposeService, _ project: ComposeProject, as present: String,
+    on mount: ContainerMount
+  ) -> Bool {
+    func below(_ target: String, _ path: String) -> ArraySlice<Substring> {
+      path.split(separator: "/").dropFirst(target.split(separator: "/").count)
+    }
+    let hasSubpath = written.node["volumes"]?.items.contains { $0["volume"]?["subpath"] != nil }
+    guard let new = written.mount(holding: path), [.volume, .bind].contains(new.kind),
+      let name = new.source, hasSubpath != true
+    else { return false }
+    let source = project.volumes.first { $0.name == name }?.givenName ?? name
+    return mount.fits(new.kind, source)
+      && below(new.target, path) == below(mount.destination, present)
   }
 
   private func image(_ written: ComposeService) -> [Change] {

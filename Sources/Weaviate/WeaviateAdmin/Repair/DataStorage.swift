@@ -20,6 +20,8 @@ struct DataStorage {
   /// Where the container has a tmpfs of its own.
   let tmpfsPaths: [String]
   private let mountPoint: String?
+  /// Whether the container mounts only a part of some volume.
+  private let hasSubpath: Bool
 
   /// Reads one element of `docker inspect`.
   init(container: JSONValue) {
@@ -32,6 +34,9 @@ struct DataStorage {
       .compactMap { $0["Destination"]?.string }.sorted()
     let mount: JSONValue? = Self.innermost(of: mounts, at: "Destination", holding: path)
     mountPoint = mount?["Destination"]?.string
+    hasSubpath = (container["HostConfig"]?["Mounts"]?.elements ?? []).contains {
+      $0["VolumeOptions"]?["Subpath"] != nil
+    }
     source = mount?["Name"]?.string ?? mount?["Source"]?.string
     switch mount?["Type"]?.string {
     case nil: kind = .containerLayer
@@ -41,18 +46,23 @@ struct DataStorage {
     }
   }
 
-  /// Whether `docker compose config` gives a new container of the node this same storage.
+  /// Whether `docker compose config` gives a new container of the node this same storage, at any path.
   func isKept(for node: RepairNode, in config: JSONValue) -> Bool {
     let mounts: [JSONValue] = config["services"]?[node.service]?["volumes"]?.elements ?? []
-    guard node.dataPath == path,
-      let mount = Self.innermost(of: mounts, at: "target", holding: path),
-      mount["target"]?.string == mountPoint
+    guard let mount = Self.innermost(of: mounts, at: "target", holding: node.dataPath),
+      let target = mount["target"]?.string, let mountPoint,
+      Self.folder(node.dataPath, below: target) == Self.folder(path, below: mountPoint),
+      target == mountPoint || !hasSubpath && mount["volume"]?["subpath"] == nil
     else { return false }
-    // Compose passes an anonymous volume on to the new container.
+    // Compose passes an anonymous volume on to the new container, at the same path.
     guard let written = mount["source"]?.string else {
-      return kind == .volume && mount["type"]?.string == "volume"
+      return kind == .volume && mount["type"]?.string == "volume" && target == mountPoint
     }
     return source == config["volumes"]?[written]?["name"]?.string ?? written
+  }
+
+  private static func folder(_ path: String, below mountPoint: String) -> ArraySlice<Substring> {
+    path.split(separator: "/").dropFirst(mountPoint.split(separator: "/").count)
   }
 
   private static func innermost(of mounts: [JSONValue], at key: String, holding path: String)

@@ -31,6 +31,29 @@ struct PendingChangesTests {
     return PendingChanges(of: container, in: project).changes
   }
 
+  @Test(arguments: [
+    ("store", "/new/db", false), ("store", "/new", true), ("other", "/new/db", true),
+  ])
+  func dataIsLeftBehindOnlyInAnotherFolder(volume: String, path: String, isLeft: Bool) {
+    let file = """
+      services:
+        a:
+          image: semitechnologies/weaviate:1.32.5
+          environment: {PERSISTENCE_DATA_PATH: \(path)}
+          volumes: ["\(volume):/new"]
+      volumes: {\(volume): }
+      """
+    var container = ContainerInspection()
+    (container.service, container.environment) = ("a", ["PERSISTENCE_DATA_PATH=/old/db"])
+    container.mounts = [
+      .init(type: "volume", source: "stack_store", destination: "/old", isWritable: true)
+    ]
+    let project = ComposeProject { $0 == "compose.yaml" ? Array(file.utf8) : nil }
+    let pending = PendingChanges(of: container, in: project)
+    #expect((pending.dataLeftBehind != nil) == isLeft)
+    #expect(pending.changes.contains(where: \.isOfVolume) == isLeft)
+  }
+
   @Test func aContainerMadeFromTheFileHasNone() { #expect(changes { _ in }.isEmpty) }
 
   @Test func eachKindOfDifferenceIsNamed() {
