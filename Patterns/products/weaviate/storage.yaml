@@ -812,13 +812,14 @@ rules:
   - id: weaviate/storage/multi-vector-skipped
     title: Entries of a multi-vector index were skipped at startup
     severity: info
-    match: 'skipping node with invalid doc mapping data'
+    match:
+      - match: 'skipping node with invalid doc mapping data'
+        role: noise
+        meaning: A start logs this for each part of a multi-vector that was deleted since the last cleanup.
     where:
       class: '{collection:word}'
-    proves: Search does not find the objects of these entries.
-    proves-not: That objects are lost, or that the index was not rebuilt since.
-    also:
-      - weaviate/storage/vector-graph-odd
+    proves: These entries belong to no object, as after a delete.
+    proves-not: That search misses an object; only a search shows that.
     source: live servers, 1.39.0
     examples:
       match:
@@ -834,7 +835,6 @@ rules:
       - 'read AddLinksAtLevel with'
       - 'read ReplaceLinksAtLevel with'
       - 'condensor length of connections would overflow'
-      - 'skipping node with invalid doc mapping data'
       - 'skipping node with missing doc mapping'
     proves: Single entries of the index were skipped.
     proves-not: That objects are lost.
@@ -846,7 +846,6 @@ rules:
         - '{"level":"warning","msg":"read AddLinksAtLevel with","time":"2026-01-02T03:04:05Z"}'
         - '{"level":"warning","msg":"read ReplaceLinksAtLevel with","time":"2026-01-02T03:04:05Z"}'
         - '{"level":"warning","msg":"condensor length of connections would overflow","time":"2026-01-02T03:04:05Z"}'
-        - '{"level":"warning","msg":"skipping node with invalid doc mapping data","time":"2026-01-02T03:04:05Z"}'
         - '{"level":"warning","msg":"skipping node with missing doc mapping","time":"2026-01-02T03:04:05Z"}'
       no-match:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'

@@ -14,12 +14,15 @@ struct UncleanEnds {
 
   /// `accounted` is the second before which kills are known already.
   private func wasKilled(_ node: ContainerInspection, since accounted: Int) -> Bool {
+    let log = StartLog(logs[node.id] ?? [])
+    // Status 1 is that of a failed start, which such a log tells from the end of a node that served.
+    let harmless: [Int] = log.beganEmpty ? [0, 1] : [0]
     let hasDied = events.contains { event in
-      event.action == "die" && event.exitCode ?? 0 != 0 && event.service == node.service
+      event.action == "die" && !harmless.contains(event.exitCode ?? 0)
+        && event.service == node.service
         && (event.time?.nanoseconds ?? .max) / 1_000_000_000 >= Int64(accounted)
     }
-    return hasDied || node.state.exitCode != 0 || node.restartCount > 0
-      || StartLog(logs[node.id] ?? []).showsUncleanEnd
+    return hasDied || node.state.exitCode != 0 || log.showsKill(restarts: node.restartCount)
   }
 
   /// Adds what is seen now to what is known of a node.

@@ -9,14 +9,19 @@ package struct StartLog {
   private static let cleanEnd = "closing raft-rpc server"
   private static let recoveries: [String] = [
     "write-ahead-log ended abruptly", "WAL file truncated",
-    "skipping node with invalid doc mapping data",
   ]
 
   package init(_ bytes: [UInt8]) { self.bytes = bytes }
 
-  package var showsUncleanEnd: Bool {
+  private var showsUncleanEnd: Bool {
     count(Self.start) > count(Self.cleanEnd) + 1 || Self.recoveries.contains { count($0) > 0 }
   }
+
+  /// Whether the node was killed with open shards, if the engine has restarted it so many times.
+  ///
+  /// A log that reaches back to the first start has every such end. A start that failed earlier,
+  /// such as one before its peers, had no shard to damage.
+  package func showsKill(restarts: Int) -> Bool { showsUncleanEnd || restarts > 0 && !beganEmpty }
 
   /// Whether the node found no RAFT state, and so no data of an earlier container.
   package var beganEmpty: Bool { count(#""hasState":false"#) + count("hasState=false") > 0 }

@@ -169,8 +169,8 @@ extension ClusterRepair {
 
   private func showsKill(_ node: RepairNode) throws -> Bool {
     let lines: [String] = try logs(of: [node], "--tail", "20000")
-    return try StartLog(Array(lines.joined(separator: "\n").utf8)).showsUncleanEnd
-      || inspection(of: node)?["RestartCount"]?.integer ?? 0 > 0
+    return try StartLog(Array(lines.joined(separator: "\n").utf8))
+      .showsKill(restarts: inspection(of: node)?["RestartCount"]?.integer ?? 0)
   }
 
   /// The indexes that have not passed their test.

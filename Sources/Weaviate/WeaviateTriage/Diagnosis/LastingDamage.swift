@@ -19,7 +19,7 @@ struct LastingDamage {
     let logging: [String] = found.all("weaviate/storage/vector-log-cut").compactMap(\.subject?.name)
     return services.compactMap(earlierGap) + services.compactMap(olderVersion)
       + services.compactMap(unchangedLimit)
-      + Set(services + logging).sorted().flatMap(untested) + services.compactMap(loggedGap)
+      + Set(services + logging).sorted().flatMap(untested)
       + [beyondRepair].compactMap { $0 }
   }
 
@@ -78,22 +78,6 @@ struct LastingDamage {
     else { return nil }
     var result = finding(id, .error, "Vector \(first)", service)
     result.values = ["gap": gaps]
-    return result
-  }
-
-  /// No test shows the gap of a multi-vector, but the start logs the entries that it skips.
-  private func loggedGap(of service: String) -> Finding? {
-    guard let skipped = seen("weaviate/storage/multi-vector-skipped", service),
-      gaps(of: service).isEmpty, let known = damage(of: service)
-    else { return nil }
-    let collections: [String] = skipped.values["collection"] ?? []
-    let isOpen: Bool = doubts(of: service).contains { collections.contains($0.collection) }
-    // The tests of older releases let such an index pass.
-    let hasPassedUnproven: Bool = !known.hasReadings && !known.needsTest(in: runStart(of: service))
-    guard isOpen || hasPassedUnproven else { return nil }
-    let title = "The vector index of \(collections.listed(max: 3)) has lost entries"
-    var result = finding("weaviate/api/index-gap", .error, title, service)
-    result.samples = skipped.samples
     return result
   }
 

@@ -22,9 +22,20 @@ struct UncleanEndsTests {
     #expect(Self.isSuspected(log: start + between + start) == expected)
   }
 
-  @Test(arguments: [("WAL file truncated", true), ("W", false)])
+  @Test(arguments: [
+    ("WAL file truncated", true), ("W", false),
+    ("skipping node with invalid doc mapping data", false),
+  ])
   func aRecoveryLineCounts(log: String, expected: Bool) {
     #expect(Self.isSuspected(log: log) == expected)
+  }
+
+  @Test(arguments: [("hasState=false", 1, false), ("hasState=false", 2, true), ("", 1, true)])
+  func aRestartCountsUnlessTheWholeLogShowsAFailedStart(first: String, starts: Int, expected: Bool) {
+    var (node, event) = (ContainerInspection(), ContainerEvent())
+    (node.restartCount, event.action, event.exitCode) = (1, "die", 1)
+    let log = first + String(repeating: "\nServing weaviate at http://[::]:8080", count: starts)
+    #expect(Self.isSuspected(log: log, events: [event], node) == expected)
   }
 
   @Test(arguments: [("", 137, true), ("", 0, false), ("app", 137, false)])
