@@ -45,6 +45,8 @@ extension WorkParts {
       let name = key.take()
       let mark = line.byte(line.end(from: end) { $0 == 0x22 || $0 == 0x27 })
       if method == nil, word.byte(word.count - 1).isUpper, word.isMethod {
+        // A message that suggests a request does not tell of one.
+        if line[max(0, range.lowerBound - 10)..<range.lowerBound].contains("e.g.") { return }
         method = word
       } else if word.isPath {
         guard name.map({ take(word, under: $0.name) }) != true else { continue }
