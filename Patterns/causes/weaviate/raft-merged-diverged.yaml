@@ -59,15 +59,12 @@ remedy:
         Do not wipe the followers' data one by one under the current leader: collections that
         the leader lacks would disappear from every node. Do not start one node alone and wait for it:
         it never becomes ready. Do not upgrade before the repair.
-    - text: >-
-        Keep the folders named before-repair until you are sure that nothing is missing. A deleted object
-        comes back if an old node still has it.
-    - text: >-
-        Nothing may write to Weaviate during this repair. logtriage stops the project's clients and starts
-        them again at the end; pause all others first.
   steps:
     - do: List what the nodes hold, stop clients and nodes, and move the data of {weaviate.merged.services} aside
-      why: it stays in the folder before-repair of the same volume; nothing is deleted
+      why: >-
+        it stays in the folder before-repair of the same volume; nothing is deleted.
+        Keep that folder until you are sure that nothing is missing. A deleted object comes back if an old
+        node still has it. Nothing may write during the repair, so pause all clients outside the project
       command: '{cluster:set-aside} --yes {weaviate.merged.services}'
     - do: Start all nodes as a new cluster
       when: [weaviate/api/schema-empty-while-led]
@@ -93,7 +90,7 @@ remedy:
         incomplete afterwards, it is rebuilt, which stops the clients and restarts its node
       command: '{cluster:fill} --yes'
       otherwise: []
-    - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
+    - do: If nodes have not joined after a minute, restart them on new IP addresses
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
       otherwise: []

@@ -1,4 +1,4 @@
-title: The nodes run as separate RAFT clusters
+title: The Weaviate nodes run as separate clusters
 explanation:
   - text: >-
       RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT are not set, so each node assumes that it is the whole
@@ -103,23 +103,20 @@ next-check:
     for p in {weaviate.endpoints}; do {weaviate.curl} -s http://$p/v1/cluster/statistics; echo; done
   why: each node reports its leader; different leaders mean separate clusters
 remedy:
-  title: Keep one node's data, join the others to it, and copy back their data
+  title: Make the nodes one cluster, with all their data
   danger:
     - text: >-
-        Do not just set RAFT_JOIN and restart: the nodes would merge their separate schemas and
-        lose collections without an error. Do not upgrade first either.
-    - text: >-
-        Nothing may write to Weaviate during this repair. logtriage stops the project's clients and starts
-        them again at the end; pause all others first.
-    - text: >-
-        Keep the folders named before-repair until you are sure that nothing is missing. A deleted object
-        comes back if an old node still has it.
+        Do not just set RAFT_JOIN and restart, and do not upgrade first: either can lose collections
+        without an error. Use the command.
   apply-fixes-of:
     - compose/weaviate/raft-join-unset
     - compose/weaviate/raft-expect-low
   steps:
     - do: Save the schema of every node, list its shards, stop clients and nodes, and move the data of {weaviate.aside.services} aside
-      why: it stays in the folder before-repair of the same volume; nothing is deleted
+      why: >-
+        it stays in the folder before-repair of the same volume; nothing is deleted.
+        Keep that folder until you are sure that nothing is missing. A deleted object comes back if an old
+        node still has it. Nothing may write during the repair, so pause all clients outside the project
       command: '{cluster:set-aside} --yes {weaviate.aside.services}'
     - do: Give all nodes the same RAFT settings
       set: {}
@@ -142,7 +139,7 @@ remedy:
         incomplete afterwards, it is rebuilt, which stops the clients and restarts its node
       command: '{cluster:fill} --yes'
       otherwise: []
-    - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
+    - do: If nodes have not joined after a minute, restart them on new IP addresses
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
       otherwise: []

@@ -37,15 +37,12 @@ remedy:
     - text: >-
         Do not keep restarting the nodes, and do not upgrade: any start can merge the separate
         histories and lose collections without an error.
-    - text: >-
-        Nothing may write to Weaviate during this repair. logtriage stops the project's clients and starts
-        them again at the end; pause all others first.
-    - text: >-
-        Keep the folders named before-repair until you are sure that nothing is missing. A deleted object
-        comes back if an old node still has it.
   steps:
     - do: Save the schema of every node, list its shards, stop clients and nodes, and move the data of {weaviate.aside.services} aside
-      why: it stays in the folder before-repair of the same volume; nothing is deleted
+      why: >-
+        it stays in the folder before-repair of the same volume; nothing is deleted.
+        Keep that folder until you are sure that nothing is missing. A deleted object comes back if an old
+        node still has it. Nothing may write during the repair, so pause all clients outside the project
       command: '{cluster:set-aside} --yes {weaviate.aside.services}'
     - do: Start the nodes in order
       why: the leader must be a node that kept its data, not an emptied one
@@ -66,7 +63,7 @@ remedy:
         incomplete afterwards, it is rebuilt, which stops the clients and restarts its node
       command: '{cluster:fill} --yes'
       otherwise: []
-    - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
+    - do: If nodes have not joined after a minute, restart them on new IP addresses
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
       otherwise: []

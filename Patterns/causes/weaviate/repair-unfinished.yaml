@@ -46,7 +46,7 @@ remedy:
         incomplete afterwards, it is rebuilt, which stops the clients and restarts its node
       command: '{cluster:fill} --yes'
       otherwise: []
-    - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
+    - do: If nodes have not joined after a minute, restart them on new IP addresses
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
       otherwise: []

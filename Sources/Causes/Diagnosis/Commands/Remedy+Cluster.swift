@@ -46,6 +46,11 @@ extension Remedy.Step {
 }
 
 extension Remedy {
+  /// Whether it sets the data of nodes aside, to join them to one cluster.
+  package var joinsCluster: Bool {
+    steps.contains { step in step.clusterCalls?.contains { $0.verb == .setAside } == true }
+  }
+
   /// Whether `fix --apply` can carry it out as the repair of a cluster, which needs its own consent.
   package var isClusterRepair: Bool {
     cause.hasPrefix("weaviate/")

@@ -41,7 +41,7 @@ struct FaultSelection {
     }
     faults += remaining.map { fault(of: $0, in: nil) }
     if faults.isEmpty { faults = [faultOfSummary] }
-    if faults[0].cause != nil, let (message, remark) = misleadingMessage {
+    if faults[0].cause != nil, let (message, remark, _) = misleadingMessage {
       faults[0].quotes.removeAll { quote in quote.evidence.text.contains(message) }
       faults[0].facts.append(remark)
     }
@@ -69,7 +69,23 @@ struct FaultSelection {
       }
       GeneralStep(report).add(to: &faults[index])
     }
+    if report.cluster?.groups.count ?? 0 > 1 { reduceToTable(&faults[0]) }
     return Self.withoutRepeats(faults)
+  }
+
+  /// Leaves a split cluster to its table: no single node is at fault, and its routine lines add nothing.
+  private func reduceToTable(_ fault: inout Fault) {
+    guard let cause = fault.cause, cause.confidence == .confirmed,
+      fault.remedy?.joinsCluster == true, fault.effects.contains(where: { $0.table != nil })
+    else { return }
+    fault.headline = cause.title
+    fault.quotes.removeAll { quote in quote.group?.isWarning != false }
+    fault.facts.removeAll { [spread = fault.spread] fact in fact == spread }
+    if fault.remedy?.patch != nil { fault.excerpts = [] }
+    guard let (message, remark, line) = misleadingMessage else { return }
+    var quote = Fault.Quote(evidence: line)
+    (quote.location, quote.evidence.text) = (report.citation(line), message)
+    fault.sideEffect = (remark, quote)
   }
 
   /// The advice of the rule that matches an error, for a fault without an accepted cause.
@@ -262,12 +278,12 @@ struct FaultSelection {
   }
 
   /// A ruled-out log message that is often mistaken for the cause, with its explanation.
-  private var misleadingMessage: (message: String, remark: String)? {
+  private var misleadingMessage: (message: String, remark: String, line: Evidence)? {
     for entry in assessment.ruledOut {
       guard let message = entry.misleadingMessage else { continue }
       let lines = entry.evidence.compactMap { groups[$0]?.quotable }
-      guard lines.contains(where: { $0.text.contains(message) }) else { continue }
-      return (message, "Not the cause: " + Prose.sentences(entry.because, fitting: 70))
+      guard let line = lines.first(where: { $0.text.contains(message) }) else { continue }
+      return (message, "Not the cause: " + Prose.sentences(entry.because, fitting: 70), line)
     }
     return nil
   }

@@ -52,7 +52,7 @@ struct TerminalAnswer {
       }
       page.blank()
       evidence(of: fault, on: &page)
-      if fault.effects.last?.table == nil { page.blank() }
+      if fault.effects.last?.table == nil || fault.sideEffect != nil { page.blank() }
       advice(for: fault, after: blocks[..<index], on: &page)
       if let step = fault.step { page.remark(step) }
       if index == 0, let step = lastResort { page.remark("next", .note, step) }
@@ -126,8 +126,14 @@ struct TerminalAnswer {
           [(row.gutter + " ", .faint), (row.text, row.isMark ? .bad : .plain)], indent: indent)
       }
     }
-    for fact in fault.facts { page.prose(Prose.withoutLeadIn(fact, of: fault.headline)) }
+    for fact in fault.facts where fact != fault.sideEffect?.fact {
+      page.prose(Prose.withoutLeadIn(fact, of: fault.headline))
+    }
     for effect in fault.effects { page.effect(effect, maxRows: Self.maxTableRows) }
+    if let quote = fault.sideEffect?.quote {
+      page.location(quote.citation, link: links[quote.evidence.source])
+      page.quote(quote.evidence.text + "   (a side effect, not the cause)", around: nil)
+    }
     // Where several changes are suspects, each is shown; beside any other answer, only the likeliest.
     let areSuspects = fault.cause?.isComposeState == true && fault.cause?.confidence != .confirmed
     let shown = areSuspects ? fault.changes : Array(fault.changes.prefix(1))
@@ -163,6 +169,7 @@ struct TerminalAnswer {
       let options = remedy.effect.kinds.contains(.reverts) ? " --apply --revert" : " --apply"
       return page.verbatim(fixCommand + options, indent: 7) { _ in .note }
     }
+    if remedy.joinsCluster, outline.steps.isEmpty { return joining(remedy, on: &page) }
     // The title is often the first step.
     if outline.isOneChange || outline.steps.first?.action.hasPrefix(remedy.title) == true {
       change(outline, labelled: fault.hasFix ? outline.label : "next", on: &page)
@@ -190,6 +197,18 @@ struct TerminalAnswer {
     } else {
       page.prose("\(what): run again with --verbose")
     }
+  }
+
+  /// Writes the repair of a split as one command and its diff; `logtriage fix` has the steps.
+  private func joining(_ remedy: Remedy, on page: inout TerminalPage) {
+    let isApplied: Bool = canApply && remedy.isClusterRepair && remedy.obstacles.isEmpty
+    page.remark("fix", .good, remedy.title)
+    let diff: [String] = remedy.shortDiff.flatMap(SanitizedText.block)
+    page.verbatim(diff.joined(separator: "\n"), indent: 2, style: TextStyle.ofDiff)
+    guard let fixCommand else { return page.prose("To print the steps: run again with --verbose") }
+    let lead: String = isApplied ? "To see the steps and run them:  " : "To print the steps:  "
+    let command: String = SanitizedText.line(fixCommand) + (isApplied ? " --apply" : "")
+    page.line([(lead, .plain), (command, .note)], indent: 2)
   }
 
   /// Writes a change and its restart, as one sentence unless a diff or command separates them.

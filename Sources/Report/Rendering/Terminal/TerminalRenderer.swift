@@ -86,7 +86,8 @@ package struct TerminalRenderer: Sendable {
   /// The command that prints the lines behind the answer; nil where the reader has a file and a line.
   private func viewCommand(for report: TriageReport) -> String? {
     let quote = report.answer.faults.first?.quotes.first { quote in quote.evidence.line != nil }
-    let cited = quote?.evidence ?? report.answer.otherErrors.first?.sample
+    let ofFault = quote ?? report.answer.faults.first?.sideEffect?.quote
+    let cited = ofFault?.evidence ?? report.answer.otherErrors.first?.sample
     guard let source, cited.flatMap({ line in links[line.source] }) == nil,
       let options = ViewOptions.of(report, quoting: quote)
     else { return nil }

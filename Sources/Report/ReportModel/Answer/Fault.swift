@@ -65,6 +65,8 @@ package struct Fault: Sendable {
   package var facts: [String] = []
   /// The one of those facts that names the other services of the incident.
   package var spread: String?
+  /// The one of those facts that rules out a message, with that message, if a table is the evidence.
+  package var sideEffect: (fact: String, quote: Quote)?
   /// The failures that one of the facts counts.
   package var countedWork: CountedWork?
   package var effects: [Effect] = []

@@ -14,6 +14,8 @@ struct ClusterAnswer {
   private var hints: [String: [String]] = [:]
   /// The service that a cause is about, by the cause's id; its peers log the errors.
   private var services: [String: String] = [:]
+  /// Whether the nodes follow several leaders, which the table shows without a word about RAFT.
+  private var isSplit: Bool = false
 
   /// What became of the data of earlier containers; nil if the cluster holds objects.
   private var earlierData: EarlierData?
@@ -42,6 +44,7 @@ struct ClusterAnswer {
     let aboutLosses: [Finding] = [
       "weaviate/api/shards-never-stored", "weaviate/shards-emptied", "weaviate/repair-with-loss",
     ].flatMap { found.all($0) }
+    isSplit = cluster.isSplit
     losses = aboutLosses.flatMap { $0.values["loss"] ?? [] }
     possibleLosses = aboutLosses.flatMap { $0.values["possible-loss"] ?? [] }
     func hint(_ id: String) -> [String] { found.all(id).flatMap { $0.values["hint"] ?? [] } }
@@ -103,7 +106,7 @@ struct ClusterAnswer {
     let own = (accepted.isEmpty ? ["weaviate/node-down"] : accepted).flatMap { hints[$0] ?? [] }
     let all: [String] = (losses + possibleLosses + own).distinct()
     let rest: [String] = all.count > 5 ? ["And \(all.count - 5) more."] : []
-    let isAboutRaft: Bool = accepted.first?.hasPrefix("weaviate/raft-") == true
+    let isAboutRaft: Bool = !isSplit && accepted.first?.hasPrefix("weaviate/raft-") == true
     return (all.prefix(5) + rest + (isAboutRaft ? [Self.raftDefinition] : [])).map {
       Effect(text: $0)
     }

@@ -31,7 +31,10 @@ struct ClusterPlan {
     let calls: [ClusterCall] = remedy.steps.flatMap { $0.clusterCalls ?? [] }
     let isOff: Bool =
       base.products["weaviate"]?.contains { VersionRange("<1.38")?.contains($0) == true } ?? false
-    if isOff, calls.contains(where: { $0.verb == .fill && !$0.arguments.contains("--read") }) {
+    if isOff, remedy.joinsCluster, let fill = remedy.steps.firstIndex(where: { $0.runs(.fill) }) {
+      remedy.steps[fill].task += " by async replication, which stays on"
+    } else if isOff, calls.contains(where: { $0.verb == .fill && !$0.arguments.contains("--read") })
+    {
       remedy.title +=
         ". If the replicas of a collection hold different data, the repair also turns on async replication, which keeps them in sync, and leaves it on"
     }

@@ -70,14 +70,15 @@ struct ClusterReading {
       return isEveryNode ? "all nodes" : nodes.joined(separator: " ")
     }
     let all = placement.collections
+    // Where the nodes are apart, it matters only which of them has a collection.
+    let showsCounts: Bool = !cluster.isSplit
     let rows = (all.filter(\.objectsDiffer) + all.filter { !$0.objectsDiffer }).prefix(20).map {
       collection in
       [
         collection.name, String(collection.factor),
         list(collection.schemaOn),
         collection.shardsOn.isEmpty ? "unknown" : list(collection.shardsOn),
-        Self.counts(of: collection),
-      ]
+      ] + (showsCounts ? [Self.counts(of: collection)] : [])
     }
     var text =
       unobserved.isEmpty
@@ -86,7 +87,7 @@ struct ClusterReading {
     if placement.collections.count > rows.count {
       text += " \(placement.collections.count - rows.count) more collections are not shown."
     }
-    if all.contains(where: Self.hasOnlyUpperBound) {
+    if showsCounts, all.contains(where: Self.hasOnlyUpperBound) {
       text += "\(text.isEmpty ? "" : " ")Weaviate's object counts can be too high."
     }
     for collection in all.filter(\.objectsDiffer).prefix(3) {
@@ -97,7 +98,9 @@ struct ClusterReading {
       Effect(
         text: text,
         table: Effect.Table(
-          columns: ["collection", "replicas", "schema on", "stored on", "objects"], rows: rows
+          columns: ["collection", "replicas", "schema on", "stored on"]
+            + (showsCounts ? ["objects"] : []),
+          rows: rows
         ))
     ]
   }

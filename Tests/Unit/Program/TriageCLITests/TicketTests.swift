@@ -48,14 +48,14 @@ struct TicketTests {
 
   @Test func aFactStandsOnce() throws {
     let text = MarkdownRenderer().render(try report())
-    for fact in ["cluster bootstrapping", "Keep one node's data", "Do not just set", "only says"] {
+    for fact in ["with all their data", "Do not just set", "only says"] {
       #expect(text.ranges(of: fact).count == 1, "\(fact)")
     }
   }
 
   @Test func theTerminalHasTheSettingsBelowTheDanger() throws {
     let text = TerminalRenderer().render(try report())
-    try expectOrder(["danger:", "Do not edit yet", "RAFT_JOIN: node1,node2,node3"], in: text)
+    try expectOrder(["danger:", "other nodes", #"+ RAFT_JOIN: "node1,node2,node3""#], in: text)
   }
 
   @Test(arguments: ["api", "db"]) func aCauseElsewhereLeavesTheRootAsItIs(name: String) throws {

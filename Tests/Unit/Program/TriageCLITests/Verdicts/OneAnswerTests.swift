@@ -93,7 +93,7 @@ struct OneAnswerTests {
   @Test func aFaultThatTheAPIStillShowsIsNotToldAsEnded() {
     let stack = Repository.recorded.appending(path: "recordings/full-seed-with-app@1.32.5")
     let terminal = Self.report(stack.path(), format: "terminal")
-    #expect(terminal.ranges(of: "run as separate RAFT clusters").count == 1, "\(terminal)")
+    #expect(terminal.ranges(of: "run as separate clusters").count == 1, "\(terminal)")
   }
 
   @Test func aCauseQuotesItsExceptionAndNotTheWrapper() {

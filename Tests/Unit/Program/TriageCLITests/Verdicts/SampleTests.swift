@@ -86,7 +86,7 @@ struct SampleTests {
     for part in [
       "3 separate RAFT clusters", "about ten seconds", "It is neutral", "CLUSTER_DATA_BIND_PORT",
       "does not make the schema appear", "just set RAFT_JOIN and restart",
-      "Do not upgrade first", "Save the schema of every node", "node1 only", "node2 only",
+      "do not upgrade first", "Save the schema of every node", "node1 only", "node2 only",
       "+ RAFT_JOIN: \"node1,node2,node3\"", "+ RAFT_BOOTSTRAP_EXPECT: \"3\"",
     ] {
       #expect(words.contains(part), "missing: \(part)")
