@@ -160,13 +160,17 @@ extension RepairEngine {
   {
     var failure: String?
     switch operation {
-    case .step(let number, let task): user.show(number, redacted(task))
+    case .step(let number, let task):
+      pendingStep = (number, redacted(task))
+      if !remedy.joinsCluster { showPendingStep() }
     case .writeEdits:
       let files = try files(of: remedy)
       try journal.write(files)
       for file in files where file.before != file.after {
         let verb = file.before == nil ? "created" : file.after == nil ? "removed" : "edited"
-        note("\(verb) \(file.path)")
+        showPendingStep()
+        result.done.append("\(verb) \(file.path)")
+        if !remedy.joinsCluster { user.show("\(verb) \(file.path)") }
       }
       failure = site.accept(editsOf: remedy).map { "Compose does not accept the edit: \($0)" }
       // No node has seen these files, so even a cluster's repair can restore them.
@@ -185,9 +189,13 @@ extension RepairEngine {
       let line = redacted(ShellWord.line(["logtriage"] + call.words) ?? "logtriage cluster")
       if !remedy.isFinal { user.show("running \(line)") }
       result.done.append("began \(line)")
-      return site.run(cluster: call)
+      return site.run(cluster: call, announce: remedy.joinsCluster ? showPendingStep : nil)
     }
     return failure.map { .failed($0, hasAdvice: false) } ?? .done
+  }
+
+  private func showPendingStep() {
+    if let (number, task) = pendingStep.take() { user.show(number, task) }
   }
 
   /// Returns the message of the first failure.

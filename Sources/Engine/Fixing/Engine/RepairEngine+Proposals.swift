@@ -14,8 +14,15 @@ extension RepairEngine {
   /// Shows and returns the rules' remedy of an index, or else the other author's next one.
   func nextProposal(preferring rule: Int?) throws(FixFailure) -> Remedy? {
     if let rule {
-      user.show(FixScript(diagnosis).plan(ofRemedy: rule))
-      return diagnosis.assessment.remedies[rule]
+      let remedy: Remedy = diagnosis.assessment.remedies[rule]
+      // Only the script can show an edit beside a hidden secret.
+      let hasDiff: Bool = remedy.files.isEmpty || diagnosis.shown.remedies[rule].patch != nil
+      if remedy.joinsCluster, hasDiff {
+        showSummary(ofRemedy: rule)
+      } else {
+        user.show(FixScript(diagnosis).plan(ofRemedy: rule))
+      }
+      return remedy
     }
     if result.done.isEmpty { user.show("FAULT", diagnosis.headline) }
     guard let remedy = try proposer?.propose(for: diagnosis, in: site.folder, to: user) else {

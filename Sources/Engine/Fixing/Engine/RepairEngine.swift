@@ -56,6 +56,8 @@ package final class RepairEngine {
   /// What the last comparison of rows has covered, and a loss that nobody has accepted.
   var rowSentences: [String] = []
   var lostRows: [String] = []
+  /// The line of a step that is shown only once the step does something.
+  var pendingStep: (number: String, task: String)?
   /// The author of `--patch` or `--ask`; nil where only the rules propose.
   package var proposer: (any Proposer)?
 

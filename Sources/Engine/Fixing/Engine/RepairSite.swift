@@ -28,7 +28,8 @@ package protocol RepairSite {
   /// The standard output of one call with further variables; nil if it fails or takes longer.
   func output(of call: [String], variables: [String: String], seconds: Double) -> String?
   func take(_ snapshot: Snapshot) -> SnapshotStore.Result
-  func run(cluster call: ClusterCall) -> OperationResult
+  /// With `announce`, it calls that before it changes or says anything, and prints no routine progress.
+  func run(cluster call: ClusterCall, announce: (() -> Void)?) -> OperationResult
   /// A call of the engine as shell text.
   func line(_ call: [String]) -> String
 

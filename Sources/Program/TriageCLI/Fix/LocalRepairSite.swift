@@ -57,7 +57,9 @@ final class LocalRepairSite: RepairSite {
   }
 
   func warnings(about remedy: Remedy) -> [String] {
+    // The forecast of a split's first step covers the others.
     let calls = remedy.steps.flatMap { $0.clusterCalls ?? [] }
+      .filter { !remedy.joinsCluster || $0.verb == .setAside }
     return calls.isEmpty ? [] : inFolder { ClusterStep.warnings(calls, commandContext) } ?? []
   }
 
@@ -91,11 +93,17 @@ final class LocalRepairSite: RepairSite {
     SnapshotStore(commandContext.environment).take(snapshot) { line in user.show(line) }
   }
 
-  func run(cluster call: ClusterCall) -> OperationResult {
-    guard let result = inFolder({ ClusterStep.run(call, timeout: timeout, commandContext) }) else {
+  func run(cluster call: ClusterCall, announce: (() -> Void)?) -> OperationResult {
+    let heading: StepHeading? = announce.map { StepHeading(commandContext.terminal, show: $0) }
+    // The check changes nothing, and takes long.
+    if call.verb == .verify { heading?.show() }
+    let ended = inFolder { ClusterStep.run(call, timeout: timeout, commandContext, under: heading) }
+    heading?.showProgress("")
+    guard let result = ended else {
       return .failed("\(folder) cannot be entered.", hasAdvice: false)
     }
     var redactor = redactor
+    if !result.output.text.isEmpty || result.failure != nil { heading?.show() }
     if !result.output.text.isEmpty { user.show(redactor.redact(result.output.text)) }
     if let failure = result.failure {
       return .failed(

@@ -39,13 +39,15 @@ enum ClusterStep {
     }
   }
 
-  static func run(_ call: ClusterCall, timeout: Double?, _ context: CommandContext) -> (
-    output: StepOutput, failure: Failure?
-  ) {
+  static func run(
+    _ call: ClusterCall, timeout: Double?, _ context: CommandContext, under heading: StepHeading?
+  ) -> (output: StepOutput, failure: Failure?) {
     var output = StepOutput()
     do {
       let words = try parse(call, timeout: timeout)
-      try perform(call.verb, words, context) { try call.verb.run($0, words, output: &output) }
+      try perform(call.verb, words, context, under: heading) {
+        try call.verb.run($0, words, output: &output)
+      }
       return (output, nil)
     } catch {
       return (output, Failure(error, isInterrupted: context.isInterrupted()))
@@ -63,9 +65,9 @@ enum ClusterStep {
   /// Does some work on the cluster that the options select.
   static func perform(
     _ verb: ClusterVerb, _ words: CommandWords, _ context: CommandContext,
-    _ work: (ClusterRepair) throws -> Void
+    under heading: StepHeading? = nil, _ work: (ClusterRepair) throws -> Void
   ) throws {
-    let repair = try repair(words, context)
+    let repair = try repair(words, context, under: heading)
     if verb.needsOneCluster { try repair.requireOneCluster() }
     // From here on a signal ends the command between two calls, after its cleanup.
     Interruption.holdEverySignal()
@@ -80,9 +82,9 @@ enum ClusterStep {
     return try CommandWords(limit + call.arguments, of: call.verb.syntax)
   }
 
-  private static func repair(_ words: CommandWords, _ context: CommandContext) throws
-    -> ClusterRepair
-  {
+  private static func repair(
+    _ words: CommandWords, _ context: CommandContext, under heading: StepHeading? = nil
+  ) throws -> ClusterRepair {
     let environment: [String: String] = context.environment
     var options = try ClusterRepair.Options(words, context)
     options.isRemote = EngineLocation(environment: environment) != .local
@@ -94,7 +96,8 @@ enum ClusterStep {
         .remoteEngine, "the engine is remote", next: "Run this command on its machine")
     }
     let host = LocalRepairHost(
-      commandContext: context, composeFiles: words.all("--file"), isQuiet: words.has("--quiet"))
+      commandContext: context, composeFiles: words.all("--file"), isQuiet: words.has("--quiet"),
+      heading: heading)
     let transport = ContainerTransport(
       WebTransport(environment: environment, perHost: 16),
       engine: DockerProgram(environment: environment).name, environment: environment)

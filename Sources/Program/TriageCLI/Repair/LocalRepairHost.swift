@@ -19,6 +19,8 @@ struct LocalRepairHost: RepairHost {
   /// The files that were named with `-f`.
   let composeFiles: [String]
   let isQuiet: Bool
+  /// The line that stands for the plan and the routine progress; nil where those are printed.
+  var heading: StepHeading?
 
   private static let maxOutput = 256 << 20
   private static let fileAdvice =
@@ -174,6 +176,7 @@ struct LocalRepairHost: RepairHost {
 
   func ask(_ question: String) -> String? {
     guard commandContext.terminal.inputIsTerminal else { return nil }
+    heading?.show()
     CommandLineProgram.writeError(SanitizedText.lines(question))
     // Signals are held during a repair, and Ctrl-C must still end the question.
     while Poller.wait(reading: [.standardInput], timeout: .milliseconds(200)).isEmpty {
@@ -184,8 +187,23 @@ struct LocalRepairHost: RepairHost {
 
   func log(_ line: String) {
     guard !isQuiet else { return }
+    heading?.show()
+    CommandLineProgram.writeError(Self.printable(line) + "\n")
+  }
+
+  func logPlan(_ line: String) {
+    heading?.show()
+    logProgress(line)
+  }
+
+  func logProgress(_ line: String) {
+    guard let heading else { return log(line) }
+    heading.showProgress(Self.printable(line))
+  }
+
+  private static func printable(_ line: String) -> String {
     var redactor = Redactor()
     redactor.learn(line)
-    CommandLineProgram.writeError(SanitizedText.line(redactor.redact(line)) + "\n")
+    return SanitizedText.line(redactor.redact(line))
   }
 }

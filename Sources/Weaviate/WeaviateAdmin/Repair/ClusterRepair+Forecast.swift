@@ -46,12 +46,16 @@ extension ClusterRepair {
     let more: String =
       uncounted.isEmpty ? "" : ", and those of \(uncounted.distinct().listed(max: 3)) (not counted)"
     let room: [String] = try rooms(for: schema, settingAside: wanted).map(\.phrase)
+    let downtime: String =
+      "Downtime: all nodes stop for the first steps, and the clients until the end (hours for a "
+      + "million objects). Pause all other programs that use Weaviate."
     let work: String =
       "The repair copies up to \(Phrase.count(copied, "object")), and fills new replicas with up to "
-      + "\(Phrase.number(replicated.values.reduce(0, +)))\(more). All nodes stop for its first steps, "
-      + "and the clients until its end, which takes hours for a million objects. It needs "
-      + "\(room.joined(separator: ", and "))."
-    return [work] + inventory.warnings(aside: wanted)
+      + "\(Phrase.number(replicated.values.reduce(0, +)))\(more). An incomplete index is rebuilt. "
+      + "It needs \(room.joined(separator: ", and "))."
+    var leaders: [String: String] = [:]
+    for node in nodes { leaders[node.service] = try? self.leaders(of: [node]).first }
+    return [downtime, work] + inventory.warnings(aside: wanted, leaders: leaders)
   }
 
   /// What the user has to know before replicas are filled.
@@ -113,9 +117,17 @@ extension ClusterRepair {
 
 extension Inventory {
   /// What joining the nodes changes or cannot carry over, as sentences.
-  func warnings(aside: [RepairNode]) -> [String] {
+  ///
+  /// The nodes that stay are one side, and so are nodes with the same one of several `leaders`.
+  func warnings(aside: [RepairNode], leaders: [String: String] = [:]) -> [String] {
     var sentences: [String] = accessWarnings(aside: aside)
-    let shared: [String] = settings().filter { $0.value.count > 1 }.keys.sorted()
+    let isSplit: Bool = Set(leaders.values).count > 1
+    let sides: [String?: [String]] = Dictionary(grouping: schemas.keys) { service in
+      isSplit ? leaders[service] ?? service : aside.services.contains(service) ? service : nil
+    }
+    let names: [String] = sides.values.flatMap { side in settings(on: side.contains).keys }
+    let shared: [String] = Dictionary(grouping: names, by: \.self).filter { $0.value.count > 1 }
+      .keys.sorted()
     if !shared.isEmpty {
       sentences.append(
         "Collections with the same name are merged (\(shared.listed(max: 5))). An object that only "

@@ -272,7 +272,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
     return works ? rowCounts.after : rowCounts.before
   }
 
-  func run(cluster call: ClusterCall) -> OperationResult {
+  func run(cluster call: ClusterCall, announce: (() -> Void)?) -> OperationResult {
     fails() ? .failed("failed", hasAdvice: false) : check
   }
 

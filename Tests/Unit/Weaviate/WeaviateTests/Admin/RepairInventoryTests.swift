@@ -31,6 +31,33 @@ struct RepairInventoryTests {
     #expect(inventory.orphans(outside: ["n2"]).count == orphans)
   }
 
+  @Test(arguments: [
+    (["n2"], [:], false), (["n2", "n3"], [:], true),
+    (["n1", "n3"], ["n1": "a", "n2": "b", "n3": "a"], false),
+    (["n1", "n3"], ["n1": "a", "n2": "b", "n3": "c"], true),
+  ])
+  func onlyANameOfSeveralSidesIsMerged(aside: [String], leaders: [String: String], isMerged: Bool) {
+    let names = ["n1": "Docs", "n2": "Stray", "n3": "Docs"]
+    let inventory = Inventory(schemas: names.mapValues { [json(#"{"class":"\#($0)"}"#)] })
+    let nodes = aside.map { RepairNode(service: $0, config: .null) }
+    #expect(
+      inventory.warnings(aside: nodes, leaders: leaders).joined().contains("(Docs)") == isMerged)
+  }
+
+  @Test(arguments: [
+    ("store", "/new", "/new/db", true), ("store", "/old", "/old/db", true),
+    ("store", "/new", "/new", false), ("other", "/new", "/new/db", false),
+  ])
+  func aVolumeKeepsItsDataAtAnyPath(volume: String, target: String, path: String, isKept: Bool) {
+    let container = json(
+      #"{"Config":{"Env":["PERSISTENCE_DATA_PATH=/old/db"]},"#
+        + #""Mounts":[{"Type":"volume","Name":"store","Destination":"/old"}]}"#)
+    let mount = #"{"type":"volume","source":"\#(volume)","target":"\#(target)"}"#
+    let config = json(#"{"services":{"n1":{"volumes":[\#(mount)]}}}"#)
+    let node = RepairNode(service: "n1", config: .null).withDataPath(path)
+    #expect(DataStorage(container: container).isKept(for: node, in: config) == isKept)
+  }
+
   @Test func aJournalIsReadAsItWasWritten() {
     var journal = RepairJournal()
     journal.expectInPlace([copy("n1", "a", bytes: 1 << 40)], [json(#"{"class":"Docs"}"#)], on: "n1")

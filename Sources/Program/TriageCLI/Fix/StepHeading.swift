@@ -1,0 +1,29 @@
+import Synchronization
+
+/// The one line of a repair's step, which appears once the step does or says something.
+///
+/// The lock keeps two threads of a step from calling the closure at the same time.
+final class StepHeading: @unchecked Sendable {
+  private let terminal: Terminal
+  private let write: () -> Void
+  private let isShown = Mutex(false)
+
+  init(_ terminal: Terminal, show: @escaping () -> Void) {
+    self.terminal = terminal
+    write = show
+  }
+
+  /// Erases the progress, and writes the line unless it is written.
+  func show() {
+    showProgress("")
+    isShown.withLock { isShown in
+      if !isShown { write() }
+      isShown = true
+    }
+  }
+
+  /// Shows a line on a terminal, until the next one replaces it.
+  func showProgress(_ line: String) {
+    terminal.showProgress(String(line.prefix(terminal.width - 1)))
+  }
+}
