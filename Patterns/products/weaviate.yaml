@@ -6,6 +6,9 @@ data:
   - {path: /data, store: true, relative: true, variable: PERSISTENCE_DATA_PATH, note: where PERSISTENCE_DATA_PATH is not set}
   - {path: /var/lib/weaviate, store: true, relative: true, variable: PERSISTENCE_DATA_PATH, note: its usual value}
 rules:
+  - match: 'get read replicas location{} has multi-tenancy enabled, but request was without tenant'
+    role: noise
+    meaning: The node logs this for each successful listing of the shards of a collection with tenants.
   - class: cluster-membership
     match:
       - 'could not join raft join list: {cause}'

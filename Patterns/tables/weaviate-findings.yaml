@@ -295,6 +295,15 @@
   title: All nodes are ready, see each other and are one cluster
   proves: The logged errors about lost peers, elections or joins are over.
 
+- id: weaviate/api/tenants-empty
+  severity: error
+  proves: The restore brought no files for these tenants, and they hold no object.
+
+- id: weaviate/api/tenants-not-backed-up
+  severity: info
+  title: Some tenants are inactive, on a release whose backups leave those out
+  proves: A backup that is made now has none of their objects.
+
 - id: weaviate/logs/all-serving
   severity: neutral
   title: Every node opened its REST port
@@ -349,6 +358,11 @@
   title: Nodes are told to reach their peers at 127.0.0.1
   proves: A peer advertises a loopback address, which leads every container to itself.
 
+- id: weaviate/logs/peers-run-unreachable
+  severity: error
+  title: All nodes run, but their connections to each other time out
+  proves: Each node has learned the addresses of its peers, and nothing answers there.
+
 - id: weaviate/logs/raft-ports-differ
   severity: error
   proves: A node dials its peers with its own port numbers and does not reach them.
@@ -378,6 +392,10 @@
   severity: error
   title: The RAFT state on disk belongs to nodes with other names
   proves: This node is none of the members on its disk, so it may not vote.
+
+- id: weaviate/logs/tenants-not-restored
+  severity: info
+  proves: A restore that has the files of a tenant loads them, and creates no shard.
 
 - id: weaviate/rejoin/addresses-in-cycle
   severity: error

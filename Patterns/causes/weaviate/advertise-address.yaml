@@ -10,6 +10,8 @@ explanation:
       {compose/weaviate/network-not-shared} is also on the network
       {compose/weaviate/network-not-shared:networks}, but some of its peers are not. It advertises
       the address of its first interface.
+  - when: [compose/weaviate/advertise-port-differs]
+    text: The port that it advertises is not the one on which it gossips.
 class: cluster-membership
 applies-to: weaviate
 evidence:
@@ -18,11 +20,15 @@ evidence:
   - weaviate/api/nodes-failed
   - {finding: weaviate/api/not-ready, counts: 0}
   - {finding: compose/weaviate/network-not-shared, counts: 2}
+  - {finding: compose/weaviate/advertise-port-differs, counts: 2}
+  - {finding: weaviate/logs/peers-run-unreachable, decisive: true}
   - weaviate/api/node-missing
   - weaviate/gossip/udp-blocked
 requires:
-  - [compose/weaviate/advertise-loopback, weaviate/logs/peers-at-loopback, compose/weaviate/network-not-shared]
-  - [weaviate/api/nodes-failed, weaviate/api/not-ready, weaviate/api/alone-in-gossip, weaviate/api/node-unhealthy, weaviate/logs/peers-at-loopback]
+  - [compose/weaviate/advertise-loopback, weaviate/logs/peers-at-loopback, compose/weaviate/network-not-shared,
+    compose/weaviate/advertise-port-differs, weaviate/logs/peers-run-unreachable]
+  - [weaviate/api/nodes-failed, weaviate/api/not-ready, weaviate/api/alone-in-gossip, weaviate/api/node-unhealthy,
+    weaviate/logs/peers-at-loopback, weaviate/logs/peers-run-unreachable]
 refuted-by:
   - finding: weaviate/api/whole
     because: all nodes see each other
@@ -40,9 +46,18 @@ remedy:
   apply-fixes-of:
     - compose/weaviate/advertise-loopback
     - compose/weaviate/network-not-shared
+    - compose/weaviate/advertise-port-differs
   steps:
-    - do: Remove the setting that causes the wrong address
+    - do: Change {compose/weaviate/network-not-shared:settings}, so that all use {compose/weaviate/network-not-shared:shared}
+      when: [compose/weaviate/network-not-shared]
       set: {}
+    - do: Correct the address that the nodes advertise
+      unless: [compose/weaviate/network-not-shared]
+      set: {}
+      otherwise:
+        - do: >-
+            Set CLUSTER_ADVERTISE_ADDR on each node to an address that its peers can reach, and
+            CLUSTER_ADVERTISE_PORT to its gossip port
     - do: Start the nodes with the new settings; their volumes are kept
       command: '{cluster:up}'
     - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones

@@ -10,12 +10,15 @@ evidence:
   - {finding: compose/weaviate/for-error/keys-off, counts: 2}
 requires:
   - weaviate/auth/credentials-not-expected
+refuted-by:
+  - finding: compose/weaviate/for-error/config-file
+    because: a mounted file has the settings of the login, and the node does not read it
 explains:
   - weaviate/api/request-failed
   - weaviate/client/*
 remedy:
   title: Enable API keys on Weaviate, with the client's key
-  danger: Anonymous access stays as it is. Turn it off once all clients send a key.
+  danger: This does not turn anonymous access off. Do that once all clients send a key.
   apply-fixes-of:
     - compose/weaviate/for-error/keys-off
   steps:

@@ -14,6 +14,9 @@ evidence:
   - {finding: compose/weaviate/for-error/provider-key, counts: 2}
 requires:
   - weaviate/module/api-key-missing
+refuted-by:
+  - finding: compose/weaviate/for-error/azure-key
+    because: the only key is for Azure, and the collection calls OpenAI
 explains:
   - weaviate/api/request-failed
   - weaviate/client/*

@@ -27,6 +27,8 @@ refuted-by:
     because: the cluster had formed before; it lost its quorum
   - finding: weaviate/api/one-leader
     because: a leader exists
+  - finding: weaviate/logs/peers-run-unreachable
+    because: all nodes run, and cannot reach each other
 over-when: [weaviate/api/whole]
 explains:
   - weaviate/raft/*

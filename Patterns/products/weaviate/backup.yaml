@@ -274,3 +274,34 @@ rules:
         - '{"action":"requests_total","api":"rest","class_name":"Docs","error":"unable to restore backup as it was produced by a higher version: 3.0 \u003e 2.1","level":"error","msg":"unexpected error","query_type":"objects","time":"2026-01-02T03:04:05Z"}'
       no-match:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
+
+  - id: weaviate/backup/completed
+    title: A backup was completed
+    severity: info
+    match: 'backup completed successfully'
+    where:
+      action: '^create_backup$'
+    proves: This node makes backups.
+    proves-not: That the backup has inactive tenants.
+    source: a live server, 1.32.5
+    examples:
+      match:
+        - '{"action":"create_backup","backup_id":"nightly","level":"info","msg":"backup completed successfully","time":"2026-01-02T03:04:05Z"}'
+      no-match:
+        - '{"action":"restore","backup_id":"nightly","level":"info","msg":"backup restored successfully","time":"2026-01-02T03:04:05Z"}'
+
+  - id: weaviate/backup/collection-restored
+    title: A collection was restored from a backup
+    severity: info
+    match: 'successfully restored'
+    where:
+      action: '^restore$'
+      class: '^{collection:word}$'
+    proves: The node has the files that the backup held of this collection.
+    proves-not: That the backup held all its tenants.
+    source: a live server, 1.32.5
+    examples:
+      match:
+        - '{"action":"restore","backup_id":"nightly","class":"Note","level":"info","msg":"successfully restored","time":"2026-01-02T03:04:05Z"}'
+      no-match:
+        - '{"action":"restore","backup_id":"nightly","level":"info","msg":"backup restored successfully","time":"2026-01-02T03:04:05Z"}'

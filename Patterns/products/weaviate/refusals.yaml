@@ -2,7 +2,7 @@
 product: weaviate
 rules:
   - id: weaviate/request/generative-module-off
-    title: No generative or reranker module is enabled
+    title: A query asks for generate or rerank, which its collection does not offer
     severity: warning
     match:
       - 'Cannot query field {}generate{} on type {}Additional'
@@ -234,3 +234,16 @@ rules:
         - 'ERROR Weaviate refused: can''t compute and return certainty when vector index is configured with dot distance'
       no-match:
         - 'ERROR the form was refused: can''t compute'
+
+  - id: weaviate/request/update-partial
+    title: An update of a collection lacks its properties, or changes them
+    severity: warning
+    match: 'cannot be updated through updating the class. Use the add property feature'
+    in: text
+    proves: The request was refused.
+    source: weaviate/weaviate usecases/schema/parser.go @v1.32.5
+    examples:
+      match:
+        - 'ERROR Weaviate refused: property fields other than description cannot be updated through updating the class. Use the add property feature'
+      no-match:
+        - 'ERROR the form was refused: the class cannot be updated'

@@ -6,6 +6,8 @@ package struct Mentions: Codable, Equatable, Sendable {
   ///
   /// Nil above `maxNames`, so that the result does not depend on the merge order.
   package private(set) var last: [String: Int64]? = [:]
+  /// The first time by name; nil like `last`, and in what older releases have stored.
+  package private(set) var first: [String: Int64]? = [:]
 
   static let maxNames = 4096
 
@@ -19,12 +21,16 @@ package struct Mentions: Codable, Equatable, Sendable {
   package mutating func merge(_ other: Mentions) {
     count &+= other.count
     if other.last == nil { last = nil }
-    for (name, time) in other.last ?? [:] { record(name, at: time) }
+    if other.first == nil { first = nil }
+    for (name, time) in [other.first ?? [:], other.last ?? [:]].joined() { record(name, at: time) }
   }
 
   private mutating func record(_ name: String, at time: Int64) {
     let latest = max(last?[name] ?? time, time)
     last?[name] = latest
+    let earliest = min(first?[name] ?? time, time)
+    first?[name] = earliest
     if last?.count ?? 0 > Self.maxNames { last = nil }
+    if last == nil { first = nil }
   }
 }

@@ -41,6 +41,9 @@ package struct KeptLog: Sendable, Codable {
 
   package var start: Timestamp { activity.start ?? container?.created ?? seen }
 
+  /// Whether no finding was left out for lack of room.
+  package var hasAllFindings: Bool { matches.count < Self.maxMatches }
+
   /// What the signatures have found in its lines.
   package var findings: [Finding] {
     get {

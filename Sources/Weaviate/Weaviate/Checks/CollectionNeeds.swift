@@ -27,7 +27,7 @@ package struct CollectionNeeds {
     return (has(providerErrors) ? endpoints : [])
       + (has(["module-not-enabled", "near-text-unknown"]) ? unloaded + unvectorized : [])
       + (has(["vector-unknown", "target-vector-required"]) ? vectors : [])
-      + (has(["collection-unknown", "no-schema"]) ? [names] : [])
+      + (has(["collection-unknown", "no-schema"]) ? [names] : []) + unnamedModules
   }
 
   private func has(_ errors: [String]) -> Bool {
@@ -87,6 +87,25 @@ package struct CollectionNeeds {
   private var unvectorized: [Finding] {
     mentioned(by: "near-text-unknown").filter(\.vectorizers.isEmpty).map { collection in
       finding("no-vectorizer", "\(collection.name) has no vectorizer", [:])
+    }
+  }
+
+  /// Of several loaded modules of one kind, a collection has none until it names one.
+  private var unnamedModules: [Finding] {
+    let lines: [Evidence] = logged.all("weaviate/request/generative-module-off").flatMap(\.samples)
+    return [("rerank", "reranker-"), ("generate", "generative-")].compactMap { field, kind in
+      let loaded: [String] = (view.modules ?? []).filter { $0.hasPrefix(kind) }.sorted()
+      let words: [Substring] = lines.map { $0.text.split { !$0.isAlphanumeric(or: "_") } }
+        .filter { $0.contains(field[...]) }.flatMap(\.self)
+      let asked: CollectionSchema? = collections.first { collection in
+        words.contains("\(collection.name)Additional"[...])
+          && !collection.usedModules.contains { $0.hasPrefix(kind) }
+      }
+      guard let asked, loaded.count > 1 else { return nil }
+      return finding(
+        "module-not-named",
+        "The node has \(loaded.listed(max: 4)), and \(asked.name) names none of them",
+        ["collection": [asked.name]])
     }
   }
 

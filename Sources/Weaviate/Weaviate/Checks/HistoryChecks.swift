@@ -15,6 +15,7 @@ package enum HistoryChecks {
     let isNoSwap: Bool = isKeptOut || AddressCheck.areAllAsStored(cluster)
     return FindingSet(
       found.all.filter { !isNoSwap || $0.id != RejoinChecks.severalID } + swap
-        + LossChecks.emptied(cluster, placement, found, unmounted: unmounted))
+        + LossChecks.emptied(cluster, placement, found, unmounted: unmounted)
+        + RestoreChecks.findings(cluster, NodeLogs(found, logs)))
   }
 }

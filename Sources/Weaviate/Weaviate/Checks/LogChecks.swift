@@ -200,13 +200,28 @@ package enum LogChecks {
     if isLong, formed.allSatisfy({ nodeLogs.all($0).isEmpty }),
       nodeLogs.all("raft/state-on-disk").isEmpty
     {
-      result.append(Finding(log: "logs/never-bootstrapped", from: trying))
+      result.append(unreachable(nodeLogs) ?? Finding(log: "logs/never-bootstrapped", from: trying))
     }
     let serving = nodeLogs.all("startup/serving")
     if serving.count == nodeLogs.services.count {
       result.append(Finding(log: "logs/all-serving", from: serving))
     }
     return result
+  }
+
+  /// Every member has a log, and in each the attempts to reach the peers time out until the end.
+  private static func unreachable(_ nodeLogs: NodeLogs) -> Finding? {
+    let lists: [String] = nodeLogs.all("raft/configured-servers").flatMap {
+      $0.values["servers"] ?? []
+    }
+    let members = Set(lists.flatMap { MemberList($0).names })
+    let timeouts: [Finding] = nodeLogs.all("raft/notify-unreachable").filter { line in
+      let reasons: [String] = line.values["reason"] ?? []
+      return reasons.contains { $0.contains("i/o timeout") }
+        && line.last.flatMap { nodeLogs.end?.seconds(since: $0) } ?? .infinity < 90
+    }
+    guard members.count > 1, timeouts.count == members.count else { return nil }
+    return Finding(log: "logs/peers-run-unreachable", from: timeouts)
   }
 
   private static func leadership(_ nodeLogs: NodeLogs) -> [Finding] {

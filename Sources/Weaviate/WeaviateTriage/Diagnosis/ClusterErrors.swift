@@ -18,6 +18,18 @@ enum ClusterErrors {
     return needs + WeaviateErrorSettings(model, logged: logged).findings
   }
 
+  /// The finding that a node with a damaged RAFT store has no peer, by the stack and by its own log.
+  static func onlyNode(_ layout: ClusterLayout, _ findings: FindingSet) -> [Finding] {
+    guard layout.expected.count <= 1 else { return [] }
+    return findings.all("weaviate/raft/store-corrupt").compactMap { damage in
+      findings.finding("weaviate/raft/configured-alone", about: damage.subject).map { alone in
+        Finding(
+          id: "weaviate/only-node", kind: .log, severity: .neutral, title: "It has no peer",
+          subject: damage.subject, samples: alone.samples)
+      }
+    }
+  }
+
   /// The refusals of a replication factor that no node's return has ended.
   static func lastingRefusals(_ findings: FindingSet, _ cluster: ClusterView) -> [String] {
     let aboveNodes = "weaviate/replication/factor-above-nodes"

@@ -2,6 +2,7 @@ import Basics
 import Diagnosis
 import Docker
 import Findings
+import Intake
 import StackModel
 import Weaviate
 
@@ -65,13 +66,14 @@ struct RecentStarts {
   /// The warning that every node has replaced an earlier container, and found no data.
   ///
   /// No peer is left to show the loss, and a client's next write makes the cluster look normal.
-  var emptyStartWarning: String? {
+  func emptyStartWarning(after history: StackHistory) -> String? {
     if let elsewhere = found.all(DataElsewhere.id).first {
       guard !found.contains("weaviate/api/holds-nothing") else { return nil }
       return "Warning: \(elsewhere.title), but started empty on another data path. Its earlier "
         + "data may be there."
     }
     guard containers.count == cluster.expected.count, containers.allSatisfy(isEmptyReplacement),
+      !containers.allSatisfy({ Self.neverHadData(before: $0, history) }),
       let created = containers.compactMap(\.created).max(), let now,
       now.seconds(since: created) < Self.emptyStartNoticeSeconds
     else { return nil }
@@ -146,6 +148,27 @@ struct RecentStarts {
       let version = view.version.flatMap(WeaviateVersion.init(tag:))
     else { return false }
     return WeaviateCutOff.periodicRejoin.isReached(by: version)
+  }
+
+  /// Whether the kept logs of its predecessors have their starts, and none found or stored anything.
+  private static func neverHadData(before container: ContainerInspection, _ history: StackHistory)
+    -> Bool
+  {
+    let earlier = history.logs.filter { $0.service == container.service && $0.id != container.id }
+    let signsOfData: Set<String> = [
+      "weaviate/raft/state-on-disk", "weaviate/raft/store-corrupt", "weaviate/raft/node-ready",
+      "weaviate/raft/leader-found", "weaviate/shard/created", "weaviate/shard/loaded",
+    ]
+    // Most failed starts end before the store is opened, and leave open what it holds.
+    let signsOfNoCluster: Set<String> = [
+      "weaviate/raft/no-state-on-disk", "weaviate/gossip/no-private-address",
+    ]
+    return !earlier.isEmpty
+      && earlier.allSatisfy { log in
+        let ids: [String] = log.findings.map(\.id)
+        return log.hasAllFindings && signsOfData.isDisjoint(with: ids)
+          && !signsOfNoCluster.isDisjoint(with: ids)
+      }
   }
 
   private func isEmptyReplacement(_ container: ContainerInspection) -> Bool {

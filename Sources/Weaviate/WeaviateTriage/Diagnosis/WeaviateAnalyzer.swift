@@ -112,6 +112,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     reading = ClusterReading(ClusterView(expected: layout.expected, responses: own), logged: logged)
     findings.merge(FindingSet(reading.findings))
     findings.merge(stated)
+    findings.merge(FindingSet(ClusterErrors.onlyNode(layout, findings)))
     findings.merge(FindingSet(OtherClusters.errors(of: otherProjects, inspections, responses)))
     findings.merge(FindingSet(choice.errorsOfOthers(responses)))
     if evidence.selection == nil {
@@ -157,7 +158,9 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
       repair?.causeID != nil || findings.contains(OldDataFindings.keptID)
       || repair?.hasEnded(after: inspections.filter(\.isWeaviate).compactMap(\.created).max())
         == true
-    if !isEmptiedByRepair, let warning = recent.emptyStartWarning { caveats.append(warning) }
+    if !isEmptiedByRepair, let warning = recent.emptyStartWarning(after: evidence.history) {
+      caveats.append(warning)
+    }
     if let left = repair?.journal.leftNote() { caveats.append("The \(left).") }
     if let note = repair?.clientNote(running: running) { caveats.append(note) }
     if let note = repair?.journal.deletionStrategyNote { caveats.append("Warning: \(note).") }

@@ -53,14 +53,50 @@ extension ClusterChecks {
     return cluster.nodes.compactMap { node in
       let others = node.service.networks.filter { !shared.contains($0.name) }
       guard !others.isEmpty, node.setting("CLUSTER_ADVERTISE_ADDR") == nil else { return nil }
+      let fixed: [SettingChange?]? = advertising(node, on: shared)
+      let change: String =
+        fixed == nil
+        ? "networks" : "CLUSTER_ADVERTISE_ADDR and CLUSTER_ADVERTISE_PORT"
       return CheckRule("compose/weaviate/network-not-shared").finding(
         .neutral, node.service,
         "It is on \(others.map(\.name).joined(separator: ", ")), where not all its peers are",
         at: others.map { $0.origin.evidence(text: "networks: \($0.name)") },
-        values: ["networks": others.map(\.name), "shared": shared.sorted()],
-        fixes: others.map {
-          SettingChange(service: node.service.name, path: "networks.\($0.name)", value: nil)
-        })
+        values: ["networks": others.map(\.name), "shared": shared.sorted(), "settings": [change]],
+        fixes: fixed ?? leaving(others.map(\.name), node, for: shared))
     }
+  }
+
+  /// The settings that advertise the node's fixed address on a shared network; nil without one.
+  private func advertising(_ node: WeaviateNode, on shared: Set<String>) -> [SettingChange?]? {
+    let addresses: [String] = shared.sorted().compactMap { network in
+      node.service.node[path: ["networks", network, "ipv4_address"]]?.text
+    }
+    guard let address = addresses.first, let port = node.gossipPort else { return nil }
+    return [
+      node.change("CLUSTER_ADVERTISE_ADDR", to: address),
+      node.change("CLUSTER_ADVERTISE_PORT", to: "\(port)"),
+    ]
+  }
+
+  /// Takes a node off some networks, and puts on a shared one the services that would lose it.
+  private func leaving(_ networks: [String], _ node: WeaviateNode, for shared: Set<String>)
+    -> [SettingChange?]
+  {
+    let partners: [ComposeService] =
+      stack.clients(of: node.service) + stack.connections(of: node.service).compactMap(stack.server)
+    let cutOff: [ComposeService] = partners.filter { partner in
+      let own = Set(partner.networks.map(\.name))
+      return own.isDisjoint(with: shared) && !own.isDisjoint(with: networks)
+    }
+    let joins: [SettingChange] = cutOff.flatMap { partner in
+      // A service that names no network is on `default`, and has to stay there.
+      ((partner.node["networks"] == nil ? ["default"] : []) + shared.sorted().prefix(1)).map {
+        SettingChange(service: partner.name, path: "networks.\($0)", value: "")
+      }
+    }
+    return joins
+      + networks.map {
+        SettingChange(service: node.service.name, path: "networks.\($0)", value: nil)
+      }
   }
 }

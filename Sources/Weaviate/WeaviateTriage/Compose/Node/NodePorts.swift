@@ -56,18 +56,24 @@ extension ClusterChecks {
   }
 
   private func advertised(_ node: WeaviateNode) -> Finding? {
-    guard let setting = node.setting("CLUSTER_ADVERTISE_PORT"), let port = Int(setting.text),
+    let variable = "CLUSTER_ADVERTISE_PORT"
+    let (setting, address) = (node.setting(variable), node.setting("CLUSTER_ADVERTISE_ADDR"))
+    // Beside an address, older releases advertise the default port, whichever they listen on.
+    let usesDefault: Bool =
+      cluster.isMultiNode && node.has(.validatedAddresses) == false
+      && address.map { !Endpoint(host: $0.text).isLoopback } == true
+    guard let port = setting.map({ Int($0.text) }) ?? (usesDefault ? 7946 : nil),
       let gossip = node.gossipPort, port != gossip,
       !node.service.ports.contains(where: {
         $0.published?.contains(port) ?? false && $0.target.contains(gossip)
       })
     else { return nil }
+    let stated: String = setting == nil ? "not set, which means \(port)" : "\(port)"
     return CheckRule("compose/weaviate/advertise-port-differs").finding(
-      .warning, node.service,
-      "CLUSTER_ADVERTISE_PORT is \(port), but CLUSTER_GOSSIP_BIND_PORT is \(gossip)",
-      at: [setting.evidence, node.setting("CLUSTER_GOSSIP_BIND_PORT")?.evidence],
+      .warning, node.service, "\(variable) is \(stated), but CLUSTER_GOSSIP_BIND_PORT is \(gossip)",
+      at: [(setting ?? address)?.evidence, node.setting("CLUSTER_GOSSIP_BIND_PORT")?.evidence],
       values: ["port": ["\(port)"]],
-      fixes: [node.change("CLUSTER_ADVERTISE_PORT", to: nil)])
+      fixes: [node.change(variable, to: address == nil ? nil : "\(gossip)")])
   }
 
   private func published(_ node: WeaviateNode) -> Finding? {

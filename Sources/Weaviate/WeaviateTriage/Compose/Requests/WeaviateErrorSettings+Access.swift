@@ -1,4 +1,5 @@
 import Basics
+import ComposeChecks
 import ComposeFile
 import Findings
 import StackModel
@@ -8,6 +9,7 @@ extension WeaviateErrorSettings {
   private static let enabled = "AUTHENTICATION_APIKEY_ENABLED"
   private static let keys = "AUTHENTICATION_APIKEY_ALLOWED_KEYS"
   private static let users = "AUTHENTICATION_APIKEY_USERS"
+  private static let fileOption = "--config-file"
 
   var accessFindings: [Finding] {
     nodes(errors("auth/keys-invalid")).compactMap(keyLists) + keysOff + clientKeys
@@ -35,6 +37,7 @@ extension WeaviateErrorSettings {
     let errors = errors("auth/credentials-not-expected")
     let sent = clients(errors).compactMap(Self.key).filter { !$0.value.isEmpty }
     return nodes(errors).filter { !$0.isOn(Self.enabled) }.map { node in
+      if let unread = unreadLoginFile(of: node) { return unread }
       var fixes = [node.change(Self.enabled, to: "true")]
       if node.setting(Self.keys) == nil {
         let key = Set(sent.map(\.value)).count == 1 ? sent.first : nil
@@ -43,11 +46,32 @@ extension WeaviateErrorSettings {
       if node.setting(Self.users) == nil { fixes.append(node.change(Self.users, to: "user")) }
       // Anonymous access is the default only while no other method is on; other clients rely on it.
       let anonymous = "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED"
-      if node.isOpen, node.setting(anonymous) == nil {
+      // The variable would override a file of settings.
+      if node.isOpen, node.setting(anonymous) == nil, node.service.option(Self.fileOption) == nil {
         fixes.append(node.change(anonymous, to: "true"))
       }
       return missing("keys-off", Self.enabled, on: node, fixes: fixes.contains(nil) ? [] : fixes)
     }
+  }
+
+  /// A mounted file with the settings of the login, to which the node's command does not lead.
+  private func unreadLoginFile(of node: WeaviateNode) -> Finding? {
+    let service: ComposeService = node.service
+    let named: String? = service.option(Self.fileOption)
+    let files: [MountedFile] = stack.mountedFiles(of: service).filter { file in
+      ["anonymous_access", "apikey"].contains { key in file.bytes.contains(Array(key.utf8)) }
+    }
+    guard let file = files.first, !files.contains(where: { $0.target == named }) else { return nil }
+    var change: SettingChange?
+    if let named, files.count == 1, service.mount(holding: named) == nil {
+      change = service.changingCommand(from: named, to: file.target)
+    }
+    let title: String =
+      named.map { "\(Self.fileOption) is \($0), but the file is mounted at \(file.target)" }
+      ?? "No \(Self.fileOption) names \(file.target)"
+    return CheckRule("compose/weaviate/for-error/config-file", title).finding(
+      .info, service, title, at: [service.evidence(of: "command")],
+      values: ["object": [Self.fileOption], "path": [file.target]], fixes: [change])
   }
 
   /// A client sends no key, or one that the node does not list.
@@ -68,7 +92,7 @@ extension WeaviateErrorSettings {
         }
       }
       // Of several keys, or with users in the database, the right one cannot be known.
-      let isOnlyKey = allowed.count == 1 && !node.isOn("AUTHENTICATION_DB_USERS_ENABLED")
+      let isOnlyKey = allowed.count == 1 && !node.hasUnlistedKeys
       return [
         finding(
           "client-key", client,
@@ -123,7 +147,7 @@ extension WeaviateErrorSettings {
     found.values["object"] = [user]
     found.values["user"] = [user]
     found.values["needed"] = [permission ?? "its request"]
-    found.values["request"] = lacking?.requestBody.map { [$0] }
+    found.values["request"] = lacking?.requestBody.map { [$0 + (lacking?.excess ?? "")] }
     return [found]
   }
 
@@ -138,6 +162,21 @@ extension WeaviateErrorSettings {
       "permissions", node.service,
       "\(node.service.name) lets only \(lists[0]) write, and only \(lists[1]) read besides",
       objects: lists)
+  }
+}
+
+extension ComposeService {
+  /// The command with another path; nil if it has a variable, or a word would need quotes.
+  fileprivate func changingCommand(from old: String, to new: String) -> SettingChange? {
+    guard let written = node["command"], let words = command?.value,
+      ([written] + written.items).allSatisfy(\.variables.isEmpty),
+      (words + [new]).allSatisfy({ $0.allSatisfy { $0.isAlphanumeric(or: "_-./=:") } })
+    else { return nil }
+    let changed: [String] = words.map { $0.replacing(old, with: new) }
+    let list: String = "[" + changed.map { "'\($0)'" }.joined(separator: ", ") + "]"
+    return SettingChange(
+      service: name, path: "command",
+      value: written.text == nil ? list : changed.joined(separator: " "))
   }
 }
 
@@ -168,12 +207,19 @@ private struct Permission {
 
   var phrase: String { collection.map { "\(action) on \($0)" } ?? String(action) }
 
-  /// The body of `add-permissions` that allows this and no more; nil for other kinds of permission.
+  /// The API knows one action for backups, whichever a refusal names.
+  private var isOfBackups: Bool { domain == "backups" }
+
+  /// What the request allows besides, as the end of a sentence.
+  var excess: String { isOfBackups ? ", which also allows restores" : "" }
+
+  /// The body of the narrowest `add-permissions` that allows this; nil for other kinds of permission.
   var requestBody: String? {
     guard let domain, Self.domains.contains(domain), let collection else { return nil }
     let limit: String? =
       Self.tenantDomains.contains(domain) ? tenant.map { #", "tenant": "\#($0)""# } : nil
     let scope = #"{"collection": "\#(collection)"\#(limit ?? "")}"#
-    return #"{"permissions": [{"action": "\#(action)", "\#(domain)": \#(scope)}]}"#
+    let granted: Substring = isOfBackups ? "manage_backups" : action
+    return #"{"permissions": [{"action": "\#(granted)", "\#(domain)": \#(scope)}]}"#
   }
 }

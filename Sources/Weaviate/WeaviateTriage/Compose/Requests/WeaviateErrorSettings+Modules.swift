@@ -27,15 +27,38 @@ extension WeaviateErrorSettings {
     let errors = errors("module/api-key-missing")
     return nodes(errors).flatMap { node in
       errors.names("variable").filter { node.setting($0) == nil }.map { variable in
-        missing("provider-key", variable, on: node, fixes: [source(of: variable, for: node)])
+        let fix: SettingChange? = source(of: variable, for: node)
+        if variable == "OPENAI_APIKEY", fix == nil, let azure = azureKey(on: node, errors) {
+          return azure
+        }
+        return missing("provider-key", variable, on: node, fixes: [fix])
       }
     }
+  }
+
+  /// A key for Azure; a node that asks for OpenAI's has a collection without Azure's settings.
+  private func azureKey(on node: WeaviateNode, _ errors: [Finding]) -> Finding? {
+    (clients(errors) + [node.service]).lazy.compactMap { service -> Finding? in
+      let key: EnvironmentVariable? = service.environment.first { variable in
+        let name: String = variable.name.uppercased()
+        return name.hasPrefix("AZURE_") && name.hasSuffix("KEY") && !variable.value.isEmpty
+          && ["OPENAI", "API"].contains { name.dropFirst("AZURE_".count).hasPrefix($0) }
+      }
+      return key.map { key in
+        finding(
+          "azure-key", service, "\(service.name) has a key for Azure, and none for OpenAI",
+          objects: [key.name])
+      }
+    }.first
   }
 
   /// The change that passes on a key which `.env` or another service has, in any spelling.
   private func source(of variable: String, for node: WeaviateNode) -> SettingChange? {
     func isSame(_ name: String) -> Bool {
-      name == variable || WeaviateVariables.intended(by: name) == variable
+      // A key for Azure must not be sent to OpenAI.
+      name == variable
+        || WeaviateVariables.intended(by: name) == variable
+          && name.contains("AZURE") == variable.contains("AZURE")
     }
     let bytes = stack.files.readFile?(".env") ?? []
     let dotEnv = DotEnvFile(bytes, file: ".env", scope: VariableScope(shell: [:])).variables

@@ -164,6 +164,25 @@ extension CheckCase {
         extra: [1: ["networks: [a, b]"], 2: ["networks: [a, b]"], 3: ["networks: [a, b]"]],
         rest: "networks: {a: {}, b: {}}"
       ).text, fixes: ["w3.networks.b"]),
+    CheckCase(
+      rule: "weaviate/network-not-shared",
+      fires: NodesText(
+        extra: [
+          1: ["networks: [a]"], 2: ["networks: [a]"],
+          3: ["networks: {a: {ipv4_address: 10.0.0.3}, b: {}}"],
+        ], rest: "networks: {a: {}, b: {}}"
+      ).text, isSilent: healthy,
+      fixes: [
+        "w3.environment.CLUSTER_ADVERTISE_ADDR=10.0.0.3",
+        "w3.environment.CLUSTER_ADVERTISE_PORT=7946",
+      ]),
+    CheckCase(
+      rule: "weaviate/network-not-shared",
+      fires: NodesText(
+        extra: [1: ["networks: [a]"], 2: ["networks: [a]"], 3: ["networks: [a, b]"]],
+        rest: "  app: {image: shop, networks: [b], environment: {URL: 'http://w3:8080'}}\n"
+          + "networks: {a: {}, b: {}}"
+      ).text, isSilent: healthy, fixes: ["app.networks.a=", "w3.networks.b"]),
   ]
 
   private static let names: [CheckCase] = [

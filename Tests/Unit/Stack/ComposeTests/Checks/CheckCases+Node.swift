@@ -31,6 +31,16 @@ extension CheckCase {
       ).text,
       fixes: ["w2.environment.CLUSTER_ADVERTISE_PORT"]),
     CheckCase(
+      rule: "weaviate/advertise-port-differs",
+      fires: NodesText(nodes: [
+        2: ["CLUSTER_ADVERTISE_ADDR": "10.0.0.2", "CLUSTER_GOSSIP_BIND_PORT": "7100"]
+      ]).text,
+      isSilent: NodesText(
+        version: "1.39.0",
+        nodes: [2: ["CLUSTER_ADVERTISE_ADDR": "10.0.0.2", "CLUSTER_GOSSIP_BIND_PORT": "7100"]]
+      ).text,
+      fixes: ["w2.environment.CLUSTER_ADVERTISE_PORT=7100"]),
+    CheckCase(
       rule: "weaviate/internal-port-published",
       fires: NodesText(extra: [1: ["ports: ['8300:8300']"]]).text,
       isSilent: NodesText(extra: [1: ["ports: ['127.0.0.1:8300:8300', '8080:8080']"]]).text),

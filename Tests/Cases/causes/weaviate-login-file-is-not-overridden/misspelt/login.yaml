@@ -1,0 +1,5 @@
+authentication:
+  anonymous_access:
+    enabled: false
+  apikey:
+    enabled: true
