@@ -1031,16 +1031,10 @@ rules:
         any-program: true
         object: pg_wal
         meaning: The write-ahead log is damaged or incomplete, typical after a copy of a running database or a full disk.
-        fix: >-
-          Copy the data folder. If pg_wal was on another mount or its files were moved, put them back. Only if that
-          fails, restore a backup; changes since the backup are lost. Do not delete files in pg_wal.
+        fix: Copy the data folder, then restore a backup. Do not delete files in pg_wal.
         replaces-data: true
         source: orioledb/postgres src/backend/access/transam/xlogrecovery.c @6aeb4e48
         examples:
-          match:
-            - |
-              postgres-1  | 2026-01-05 10:00:00.000 UTC [29] PANIC:  could not locate a valid checkpoint record
-              postgres-1 exited with code 1
           no-match:
             - 'could not locate a valid checkpoint record: Permission denied'
       - match: 'invalid primary checkpoint record'

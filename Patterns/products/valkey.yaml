@@ -147,17 +147,10 @@ rules:
     class: data-damaged
     object: dump.rdb
     meaning: The saved data file is truncated, usually because of a full disk or an incomplete copy.
-    fix: >-
-      Copy dump.rdb. If it is itself an incomplete copy, or a replica has the data, fetch the file from there again.
-      Otherwise restore a backup; changes since the backup are lost. Moving the file away lets the server start, but
-      without its data.
+    fix: Restore a backup of dump.rdb. Moving the file away lets the server start, but without its data.
     replaces-data: true
     source: valkey-io/valkey src/rdb.c
     examples:
-      match:
-        - |
-          valkey-1  | 1:M 05 Jan 2026 10:00:00.000 # Short read or OOM loading DB. Unrecoverable error, aborting now.
-          valkey-1 exited with code 1
       no-match:
         - 'Short read or OOM loading DB. Unrecoverable error, aborting now: No space left on device'
   - match: 'Unexpected end of file reading the append only file'

@@ -39,7 +39,7 @@ remedy:
       when: [redis/aof-corrupt]
       command: "{redis.run:sh} -c 'for file in {redis.data-path}/appendonlydir/*.manifest {redis.data-path}/appendonly.aof; do [ ! -e \"$file\" ] || yes | redis-check-aof --fix \"$file\"; done'"
     - do: >-
-        Replace the damaged .rdb file with a good copy from an earlier backup or a replica. Redis cannot repair a
+        Replace the damaged .rdb file with a good copy from a replica, or else from a backup. Redis cannot repair a
         snapshot, but redis-check-rdb tests a copy
       unless: [redis/aof-corrupt]
     - do: 'Start Redis'
