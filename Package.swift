@@ -240,8 +240,8 @@ let package = Package(
       "Weaviate/WeaviateTriage",
       [
         "Analysis", "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch",
-        "Diagnosis", "Docker", "Findings", "Intake", "JSON", "Remedies", "Rendering", "ReportModel",
-        "StackModel", "Weaviate", "WeaviateAdmin", "WeaviateCopy", "YAML",
+        "Diagnosis", "Docker", "Findings", "Intake", "JSON", "Redaction", "Remedies", "Rendering",
+        "ReportModel", "StackModel", "Weaviate", "WeaviateAdmin", "WeaviateCopy", "YAML",
       ]),
 
     module(

@@ -634,10 +634,11 @@
   discussion:
     - >-
       When a service is healthy, logtriage saves its compose, env and small mounted files, with
-      their secrets, to show and revert a later change. It also keeps the redacted evidence of
+      hashes in place of secrets, to show and revert a later change. They expire after 30 days
+      without use. It also keeps the redacted evidence of
       incidents for 30 days. LOGTRIAGE_NO_REMEMBER=1 switches both off.
-      A repair keeps copies for --undo, and the files that it saves from a container. PROJECT is a
-      name or a folder; without it, all projects are meant.
+      A repair keeps copies for --undo, snapshots, and the files that it saves from a container.
+      PROJECT is a name or a folder; without it, all projects are meant.
   examples:
     - logtriage memory
     - logtriage memory --forget shop

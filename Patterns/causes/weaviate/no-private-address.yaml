@@ -26,7 +26,7 @@ remedy:
     - do: Remove the network
       command: 'docker network rm {network}'
     - do: Create the network and the containers again; the volumes are kept
-      command: '{compose} up -d --pull missing --force-recreate'
+      command: '{up-all} --force-recreate'
     - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'

@@ -28,6 +28,6 @@ remedy:
   steps:
     - do: Start Weaviate with its profile
       for-each: compose/weaviate/profile-inactive
-      command: '{compose} --profile {found.profile} up -d --pull missing {service}'
+      command: '{compose} --profile {found.profile} up -d --no-recreate {service}'
     - do: Add COMPOSE_PROFILES={found.profile} to .env, so that later starts include it
 source: see the sources of its signatures and checks

@@ -32,8 +32,13 @@ extension ClusterRepair {
     guard isComposed else { return try start(wanted) }
     let started: [RepairNode] = alone ? wanted : serversStarted(with: wanted)
     try requireDataSurvives(.recreation, of: wholeProject ? allServers : started)
+    // The option overrides the `pull_policy` of all services.
+    let forbidsPulling: Bool = (config["services"]?.members ?? [:]).values.contains { service in
+      ["never", "build"].contains(service["pull_policy"]?.string)
+    }
     let images: [String] =
-      wholeProject ? ["--pull", "missing"] : ["--pull", "never", "--no-build"]
+      ["--pull", wholeProject && !forbidsPulling ? "missing" : "never"]
+      + (wholeProject ? [] : ["--no-build"])
     func call(_ mode: String, _ services: [String], alone: Bool) throws {
       let named: [String] =
         services.isEmpty ? Array((config["services"]?.members ?? [:]).keys) : services

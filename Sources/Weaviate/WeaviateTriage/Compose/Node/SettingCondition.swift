@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import Redaction
 import StackModel
 import YAML
 
@@ -73,7 +74,7 @@ private enum ValueState: String {
     case .off: !setting.isTrue
     case .ignored: node.ignores(setting.variable)
     case .loopback: Endpoint(host: setting.text).isLoopback
-    case .ipAddress: Self.isAddress(setting.text)
+    case .ipAddress: Self.isAddress(setting.text) || Placeholder.isAddress(setting.text)
     case .namesNode: node.hostname.map(setting.list.contains) ?? false
     case .onVolume: setting.text.hasPrefix("/") && node.service.mount(holding: setting.text) != nil
     }
