@@ -37,7 +37,8 @@ extension ClusterRepair {
     let begun = try journal()
     if begun.stage >= .recovered, named.services.allSatisfy(begun.aside.contains) {
       if let note = begun.vanishedNote(serveOld: command("serve-old")) { return host.log(note) }
-      return host.logProgress("the old data is in the cluster, as \(journalPath) says; nothing to do")
+      return host.logProgress(
+        "the old data is in the cluster, as \(journalPath) says; nothing to do")
     }
     try requireMoved(begun)
     let emptied: [RepairNode] = nodes.filter {

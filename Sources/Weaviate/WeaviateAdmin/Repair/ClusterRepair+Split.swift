@@ -205,7 +205,7 @@ extension ClusterRepair {
     guard !pending.isEmpty else { return }
     try requireRestartable(nodes)
     let (shards, placements) = (try journal().inventory.shards, try placements(on: target))
-    host.log("stopping all nodes to restore shards on \(pending.list)")
+    host.logProgress("stopping all nodes to restore shards on \(pending.list)")
     try stop(nodes)
     for node in pending {
       let own: [ShardCopy] = shards.filter {
@@ -214,7 +214,8 @@ extension ClusterRepair {
       let restored = Set(try script(Self.restore, on: node, reading: own.map(\.path)))
       try record { $0.restored.formUnion(own.filter { restored.contains($0.path) }.map(\.key)) }
       try script("touch .shards-restored", on: node, in: Self.asideFolder)
-      host.log("restored \(restored.count) of \(own.count) shards in place on \(node.service)")
+      host.logProgress(
+        "restored \(restored.count) of \(own.count) shards in place on \(node.service)")
     }
     try startAll()
   }

@@ -72,7 +72,7 @@ extension ClusterRepair {
         try transfer(moves.map(\.copy.path), from: other, at: path) { file in
           try script(Self.fillSlots, on: node, in: Self.asideFolder, pairs, input: file)
         }
-        host.log("took \(moves.map(\.copy).summary) into the old data of \(node.service)")
+        host.logProgress("took \(moves.map(\.copy).summary) into the old data of \(node.service)")
       }
     }
   }
