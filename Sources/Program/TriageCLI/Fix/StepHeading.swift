@@ -24,6 +24,7 @@ final class StepHeading: @unchecked Sendable {
 
   /// Shows a line on a terminal, until the next one replaces it.
   func showProgress(_ line: String) {
-    terminal.showProgress(String(line.prefix(terminal.width - 1)))
+    // The lines of a copy erase nothing, and have to begin at the margin.
+    terminal.showProgress(String(line.prefix(terminal.width - 1)) + "\r")
   }
 }

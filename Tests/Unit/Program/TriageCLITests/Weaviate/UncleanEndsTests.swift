@@ -31,7 +31,7 @@ struct UncleanEndsTests {
   }
 
   @Test(arguments: [("hasState=false", 1, false), ("hasState=false", 2, true), ("", 1, true)])
-  func aRestartCountsUnlessTheWholeLogShowsAFailedStart(first: String, starts: Int, expected: Bool) {
+  func aFailedFirstStartIsNoKill(first: String, starts: Int, expected: Bool) {
     var (node, event) = (ContainerInspection(), ContainerEvent())
     (node.restartCount, event.action, event.exitCode) = (1, "die", 1)
     let log = first + String(repeating: "\nServing weaviate at http://[::]:8080", count: starts)
