@@ -10,6 +10,7 @@ extension Snapshot {
     let values: KeyValuePairs<String, [String]> = [
       "title": [title], "project": [project], "identity": [identity],
       "members": members.map(\.container), "services": members.compactMap(\.service).distinct(),
+      "clients": clients,
       "method": [method.rawValue], "is_server": isServer ? ["yes"] : [],
       "ready": [readyScript ?? ""],
       "helper_images": helperImages, "saved_options": savedOptions, "saved_labels": [savedLabels],

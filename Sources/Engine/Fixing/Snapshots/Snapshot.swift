@@ -67,6 +67,10 @@ package struct Snapshot: Equatable, Sendable {
   package var settings: String?
   /// The absolute paths of project files that a restore puts back before it recreates the members.
   package var files: [String] = []
+  /// For some of those paths, the text that a restore writes in place of the present one.
+  package var earlierTexts: [String: String] = [:]
+  /// The services that use the members, and must not run during a restore.
+  package var clients: [String] = []
 
   package init(project: String, title: String, members: [Member], parts: [Part]) {
     (self.project, self.title, self.members, self.parts) = (project, title, members, parts)

@@ -14,6 +14,8 @@ package struct SnapshotStore {
     /// The command that restores it; nil if there is no snapshot.
     package var restoreCommand: String?
     package var failure: String?
+    /// The path of the script in that command.
+    package var script: String?
 
     package init(restoreCommand: String? = nil, failure: String? = nil) {
       (self.restoreCommand, self.failure) = (restoreCommand, failure)
@@ -51,7 +53,9 @@ package struct SnapshotStore {
       try? FileManager.default.removeItem(atPath: folder)
       return Result(failure: failure ?? "the path of the state folder cannot be printed")
     }
-    return Result(restoreCommand: command, failure: failure)
+    var result = Result(restoreCommand: command, failure: failure)
+    result.script = "\(folder)/\(Self.scriptName)"
+    return result
   }
 
   private func write(_ snapshot: Snapshot, identity: String, to folder: String) throws(SystemError)
@@ -61,6 +65,10 @@ package struct SnapshotStore {
       json: [snapshot.project, snapshot.invocation?.folder].compactMap(\.self))
     if let settings = snapshot.settings {
       try NewFile.write(settings.utf8, to: "\(folder)/settings.yaml", isPrivate: true)
+    }
+    for (index, path) in snapshot.files.enumerated() {
+      guard let text = snapshot.earlierTexts[path] else { continue }
+      try NewFile.write(text.utf8, to: "\(folder)/file-\(index + 1)", isPrivate: true)
     }
     let engine = DockerProgram(environment: environment).name
     try NewFile.write(

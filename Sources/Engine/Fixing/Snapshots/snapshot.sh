@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2016,SC2046,SC2086,SC2317,SC2329
+# shellcheck shell=sh disable=SC2015,SC2016,SC2046,SC2086,SC2094,SC2097,SC2098,SC2317,SC2329
 # Lists are split at line ends only, and the functions for one part or file are called through each_part and each_file.
 cd "$(dirname "$0")" || exit
 umask 077
@@ -78,12 +78,18 @@ users_of_part() {
       within(ENVIRON["path"], $5) && $2 == ENVIRON["project"] && $3 == "true" { print $1 "|" $3 "|" $4 }'
 }
 
+client_containers() {
+  for name in $clients; do
+    engine ps "$@" --filter "label=com.docker.compose.project=$project" --filter "label=com.docker.compose.service=$name" --format '{{.Names}}'
+  done
+}
+
 # Sets $own to the members that run, $writers to the other containers that may write the data, and $users to all others.
 find_users() {
   mounts=$(mounts_of $(engine ps -q))
   found=$(each_part users_of_part) || fail "The engine does not say which containers use the data. Nothing was changed."
   own=$(for name in $members; do [ "$(inspect "$name" '{{.State.Running}}')" != true ] || say "$name"; done)
-  users=$(say "$found" | cut -d '|' -f 1 | sort -u | grep -vxF -e "$members")
+  users=$({ say "$found" | cut -d '|' -f 1; client_containers; } | sort -u | grep -vxF -e "$members")
   writers=$(say "$found" | grep -F '|true|' | cut -d '|' -f 1 | sort -u | grep -vxF -e "$members")
 }
 
@@ -115,6 +121,8 @@ resume() {
   done
   for name in $([ ! -s stopped ] || { say "$members" | grep -xFf stopped; lines stopped | grep -vxF -e "$members"; }); do
     end "$name" 2> /dev/null || inspect "$name" '{{.Id}}' > /dev/null || continue
+    # A start would repeat the command of `docker compose run`.
+    [ "$(inspect "$name" '{{index .Config.Labels "com.docker.compose.oneoff"}}')" != True ] || continue
     engine start "$name" > /dev/null || left="$left $name"
   done
   [ -n "$left" ] || rm -f paused stopped
@@ -174,7 +182,7 @@ save_part() {
   false
 }
 
-save_file() { [ ! -e "$2" ] || cp "$2" "$folder/file-$1"; }
+save_file() { [ ! -e "$2" ] || [ -e "$folder/file-$1" ] || cp "$2" "$folder/file-$1"; }
 
 copy_to() {
   folder=$1
@@ -268,8 +276,8 @@ save_unmounted() {
   done
 }
 
-restore_file() { [ ! -e "file-$1" ] || cmp -s "file-$1" "$2" || cat "file-$1" > "$2"; }
-is_file_restored() { [ ! -e "file-$1" ] || cmp -s "file-$1" "$2"; }
+restore_file() { [ ! -e "file-$1" ] || cmp -s "file-$1" "$2" || { cat "file-$1" > "$2" && say "Restored $2."; }; }
+variables() { for name in $members; do inspect "$name" '{{range .Config.Env}}{{println .}}{{end}}' | sort; done | cksum; }
 create() { engine compose "$@" up --no-start --no-deps --no-build --pull never $services; }
 
 # Gives the members the settings and the image of the snapshot, without starting them.
@@ -277,7 +285,8 @@ recreate_members() {
   for name in $members; do ! inspect "$name" '{{.Id}}' > /dev/null || save_unmounted "$name" || return; done
   if [ -n "$project_options" ]; then
     each_file restore_file && create $project_options || return
-    ! members_fit || return 0
+    # The files may have had an edit that the containers had not got yet.
+    ! members_fit || { [ -e variables ] && [ "$(variables)" != "$(cat variables)" ]; } || return 0
   fi
   { say services:; each_member pin_service; } > pins.yaml
   create $saved_options -f "$PWD/settings.yaml" -f "$PWD/pins.yaml" || return
@@ -322,6 +331,7 @@ take() {
   require_space_for_archive
   find_users
   for name in $own $writers; do signs_of "$name"; done > signs
+  [ -z "$project_options" ] || variables > variables
   if [ "$method" = pause ]; then pause $own; else stop $own; fi || exit
   for name in $own; do
     [ "$method.$is_server.$(inspect "$name" '{{.State.ExitCode}}')" != stop.yes.137 ] ||
@@ -396,7 +406,8 @@ restore() {
 
   trap 'interrupted=1; say "A restore cannot stop halfway, so it continues." >&3' HUP INT TERM
   is_recreated=
-  if ! persist members_fit || ! each_file is_file_restored; then
+  # Files that are as they were say nothing about the containers: an interrupted run may have written them.
+  if [ -n "$project_options" ] || ! persist members_fit; then
     is_recreated=yes
     persist recreate_members && persist open_helper && persist members_fit || fail "$title cannot be created as it was at the snapshot."
   fi
@@ -412,6 +423,8 @@ restore() {
   trap 'exit 1' HUP INT TERM
   say "Restored. The data that was replaced is kept; each of these scripts brings one state back, the oldest first:"
   for name in $(set +f; printf '%s\n' before-restore-*); do say "  sh $PWD/$name/restore.sh"; done
+  idle=$(client_containers -a --filter status=exited --filter label=com.docker.compose.oneoff=False | paste -s -d ' ' -)
+  [ -z "$idle" ] || say "These clients were stopped before the restore, and still are: $idle"
   await_signs || fail "$title is not ready yet. Run logtriage to see why."
 }
 
