@@ -26,8 +26,12 @@ extension FixJournal {
     let own = last.entry.session.map { id in all.filter { $0.entry.session == id } } ?? [last]
     func forget() { for record in own { remove(record) } }
     let edits = own.filter { !$0.entry.files.isEmpty }
-    let isFinal = own.contains { $0.entry.isFinal == true }
-    guard !edits.isEmpty, !isFinal else {
+    let wasFinal = own.contains { $0.entry.isFinal == true }
+    // The restore of a snapshot takes such a repair back, with its edits.
+    let files = edits.flatMap(\.entry.files)
+    let isTakenBack = !files.isEmpty && files.allSatisfy { Self.contents($0.path) == $0.before }
+    let isFinal = wasFinal && !isTakenBack
+    guard !edits.isEmpty, !wasFinal else {
       var reason = "the last repair, \(last.name), "
       reason +=
         isFinal
