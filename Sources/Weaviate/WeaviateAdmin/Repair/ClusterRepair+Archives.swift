@@ -18,7 +18,7 @@ extension ClusterRepair {
     for node in wanted { try saveVolume(of: node) }
   }
 
-  func saveVolume(of node: RepairNode) throws {
+  private func saveVolume(of node: RepairNode) throws {
     let isRunning = try isRunning(node)
     let isInMemory: Bool = try isRunning && disk(of: node).isInMemory
     let shards = try isInMemory ? liveShards(of: node) : reachableShards(of: node)
@@ -52,6 +52,12 @@ extension ClusterRepair {
       // Otherwise the move would stop at its last step, with the node down.
       if isComposed { try requireNothingBesideData(of: container, for: node) }
       let keepsStorage: Bool = container.storage.isKept(for: node, in: config)
+      // `load` would take the older copy there for this one.
+      if !keepsStorage, container.hasProcess, try isInMemory(node, container: container.inspection),
+        try isComposed && unpackTime(on: node) != nil
+      {
+        throw refusal(ofTmpfsOn: [node])
+      }
       // The compose file may name the new path already.
       node = node.withDataPath(container.storage.path)
       // Where the compose file names another volume by now, the marker is from an earlier move.
@@ -72,6 +78,7 @@ extension ClusterRepair {
       let isRunning = try isRunning(node)
       let isInMemory: Bool = try isRunning && disk(of: node).isInMemory
       let schema: [JSONValue]? = (try? ownSchema(of: node))?.classes
+      let sums: Set<String> = isInMemory ? try checksums(inRunning: node, at: node.dataPath) : []
       let saved = try writeArchive(of: node, holding: isRunning ? liveShards(of: node) : []) {
         file in
         if isInMemory {
@@ -80,6 +87,11 @@ extension ClusterRepair {
           if isRunning { try stop([node]) }
           try docker(["cp", "\(id):\(node.dataPath)/.", "-"], output: file)
         }
+      }
+      guard try !isInMemory || checksums(inRunning: node, at: node.dataPath) == sums else {
+        throw RepairError.failed(
+          "the data of \(node.service) changed while it was saved, so the node keeps running",
+          next: "Stop all programs that use it, and run {command} again")
       }
       try record { journal in
         // A container that was made during the move is on the volume too, but lacks the saved data.

@@ -68,7 +68,7 @@ extension ClusterRepair {
     guard inMemory.isEmpty else { throw refusal(ofTmpfsOn: inMemory) }
   }
 
-  private func isInMemory(_ node: RepairNode, container: JSONValue?) throws -> Bool {
+  func isInMemory(_ node: RepairNode, container: JSONValue?) throws -> Bool {
     guard let storage = container.map(DataStorage.init) else {
       return try disk(of: node).isInMemory
     }
@@ -95,7 +95,8 @@ extension ClusterRepair {
       guard container.hasProcess, try !holdings(in: files, .memory, of: container).isEmpty else {
         return
       }
-      guard try !storage.isKept(for: node, in: config) && hasCurrentArchive(node, of: container)
+      guard try !storage.isKept(for: node, in: config) && hasCurrentArchive(node, of: container),
+        try checksums(inRunning: node, at: storage.path) == Set(script(Self.checksums, on: node))
       else { throw refusal(ofTmpfsOn: [node]) }
       return
     }
@@ -263,23 +264,43 @@ extension ClusterRepair {
   }
 
   /// When `load` filled the data path of a new container, in seconds since 1970.
-  private func unpackTime(on node: RepairNode) throws -> Int64? {
+  func unpackTime(on node: RepairNode) throws -> Int64? {
     let script = #"[ ! -e "$1/.loaded" ] || stat -c %Y "$1/.loaded""#
     let output = try runWithVolumes(node, "sh", Self.shell(script, in: ".", [node.dataPath]))
     return output.lines.last.flatMap { Int64($0) }
   }
 
-  private func refusal(ofTmpfsOn inMemory: [RepairNode]) -> RepairError {
-    let loads: [String] = inMemory.map { node in
-      command("load --yes", ["--into", node.dataPath, node.service])
+  /// Every write changes one of these files: the objects, or the log of the schema and the users.
+  private static let checksums: String = #"""
+    find . \( -path '*/lsm/objects/*' -o -path ./raft/raft.db \) -type f -size +0 -exec cksum {} +
+    """#
+
+  func checksums(inRunning node: RepairNode, at path: String) throws -> Set<String> {
+    Set(try exec(node, ["sh"] + Self.shell(Self.checksums, in: path)).lines)
+  }
+
+  func refusal(ofTmpfsOn inMemory: [RepairNode]) -> RepairError {
+    let reason = "the data of \(inMemory.list) is on a tmpfs, which a stop empties"
+    guard isComposed else {
+      return refusal(
+        .onTmpfs, reason,
+        next:
+          "Stop the clients, and run `\(command("save --yes", inMemory.services))`. Unpack each "
+          + "archive into a new named volume, and recreate the container with that volume")
     }
-    let move: String =
-      isComposed
-      ? "Replace the tmpfs by a new named volume in the compose file, and run "
-        + "`\((loads + [command("up --yes")]).joined(separator: " && "))`"
-      : "Unpack each archive into a new named volume, and recreate the container with that volume"
+    let loaded: [RepairNode] = inMemory.filter { (try? unpackTime(on: $0)) != nil }
+    let volume: String =
+      loaded.isEmpty
+      ? "Replace the tmpfs by a new named volume"
+      : "The copy on the volume of \(loaded.list) may lack later writes, so mount a new volume"
+    let steps: [String] =
+      [command("save --from-container --yes", inMemory.services)]
+      + inMemory.map { command("load --yes", ["--into", $0.dataPath, $0.service]) }
+      + [command("up --yes")]
     return refusal(
-      .onTmpfs, "the data of \(inMemory.list) is on a tmpfs, which a stop empties",
-      next: "Stop the clients, and run `\(command("save --yes", inMemory.services))`. \(move)")
+      .onTmpfs, reason,
+      next: "\(volume) in the compose file, and run `\(steps.joined(separator: " && "))`. The "
+        + "project's clients stay stopped until {fix} has verified the move; pause all others first"
+    )
   }
 }
