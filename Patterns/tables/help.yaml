@@ -294,9 +294,12 @@
     - >-
       Lists each collection and each shard with objects in PROJECT-SERVICE-repair.json, stops the
       project's clients, saves each schema as schema-PORT.json, stops all nodes, and moves the data
-      of the named ones into the folder before-repair of their volumes. Nothing is deleted. The
-      other nodes are saved as SERVICE-data.tar. It refuses a cluster that needs no repair, and a
-      repair that could not be finished. `cluster verify` starts the clients again.
+      of the named ones into the folder before-repair of their volumes. Nothing is deleted. It
+      refuses a cluster that needs no repair, and a repair that could not be finished. `cluster
+      verify` starts the clients again.
+    - >-
+      Before any data moves, it takes a snapshot of all nodes and the compose files, and prints the
+      command that restores it. If the snapshot fails, the nodes and clients start again.
     - *repair-step
   examples:
     - logtriage cluster set-aside --yes node2 node3

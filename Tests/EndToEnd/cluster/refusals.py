@@ -241,6 +241,15 @@ def no_room() -> None:
 
 
 @case
+def snapshot_that_fails() -> None:
+    cluster = Cluster(**SPLIT, waives_snapshot=False)
+    cluster.refuses("no-snapshot", SET_ASIDE)
+    assert not cluster.did("before-repair") and not cluster.stack.stopped
+    cluster.again("--no-backup")
+    cluster.joins()
+
+
+@case
 def no_room_below_the_read_only_threshold() -> None:
     cluster = Cluster(**SPLIT)
     cluster.set_variables("node3", DISK_USE_READONLY_PERCENTAGE="10")

@@ -75,6 +75,7 @@ class Stack:
     plain = False               # whether the containers were made by `docker run`, without a project
     keys = {}                   # by service, the only API key that the node accepts
     flags = ""                  # added to each call of logtriage
+    waives_snapshot = True      # this engine cannot take one; Tests/EndToEnd/cluster/cluster-lab does
     variables = {}              # the environment of the user's shell
 
     def __init__(self, recording, program, edits=(), files=(), **state):
@@ -113,7 +114,8 @@ class Stack:
             path.parent.mkdir(parents=True, exist_ok=True); path.write_text(self.content.get(name.split("/")[0], "objects") if isinstance(self.content, dict) else self.content)
         for name in self.empty: (self.home / "volumes" / name).mkdir(parents=True)
         (self.home / "bin").mkdir()
-        wrapper = f'#!/bin/sh\nexec "{program}" "$@" --timeout 4 {self.flags}'
+        waiver = '[ "$2" != set-aside ] || set -- "$@" --no-backup\n' * self.waives_snapshot
+        wrapper = f'#!/bin/sh\n{waiver}exec "{program}" "$@" --timeout 4 {self.flags}'
         for name, text in {**PROGRAMS, "logtriage": wrapper}.items(): (self.home / "bin" / name).write_text(text + "\n"); (self.home / "bin" / name).chmod(0o755)
         self.serve_engine()
         self.seen = self.snapshot()

@@ -21,6 +21,7 @@ final class LocalRepairSite: RepairSite {
   private let again: String
   private let start = ContinuousClock.now
   private(set) var outputOfLastFailure: String = ""
+  private var shownRestoreLine: String?
 
   private static let keptLines = 30
 
@@ -94,6 +95,8 @@ final class LocalRepairSite: RepairSite {
   }
 
   func run(cluster call: ClusterCall, announce: (() -> Void)?) -> OperationResult {
+    let isWaived: Bool = call.verb == .setAside && source.waivesSnapshots
+    let call: ClusterCall = isWaived ? call.adding(["--no-backup"]) : call
     let heading: StepHeading? = announce.map { StepHeading(commandContext.terminal, show: $0) }
     // The check changes nothing, and takes long.
     if call.verb == .verify { heading?.show() }
@@ -105,6 +108,11 @@ final class LocalRepairSite: RepairSite {
     var redactor = redactor
     if !result.output.text.isEmpty || result.failure != nil { heading?.show() }
     if !result.output.text.isEmpty { user.show(redactor.redact(result.output.text)) }
+    // It is shown at once, since a repair that is killed prints no summary.
+    if let line = result.output.restoreLine, line != shownRestoreLine {
+      user.show(line)
+      shownRestoreLine = line
+    }
     if let failure = result.failure {
       return .failed(
         "error: \(failure.reason)\nnext: \(failure.nextStep(again: again))", hasAdvice: true)

@@ -27,6 +27,9 @@ extension ClusterVerb {
   func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout StepOutput) throws {
     func nodes() throws -> [RepairNode] { try repair.nodes(words.operands) }
     func node(_ option: String) throws -> RepairNode { try repair.node(words.required(option)) }
+    // The step may begin the repair, or end it.
+    let earlier: String? = repair.restoreLine
+    defer { output.restoreLine = repair.restoreLine ?? earlier }
     switch self {
     case .wait:
       try repair.wait(for: nodes())

@@ -113,6 +113,7 @@ extension ClusterVerb {
         OptionSyntax(
           name: "--leave", value: .text("COLLECTION"),
           summary: "do not copy it back; its files stay", isRepeatable: true),
+        OptionSyntax(name: "--no-backup", summary: "take no snapshot of the nodes first"),
         .confirmation,
       ]
     case .start:

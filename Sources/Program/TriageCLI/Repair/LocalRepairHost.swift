@@ -57,7 +57,12 @@ struct LocalRepairHost: RepairHost {
 
   func size(of path: String) -> Int? { try? FileMetadata(path: path).size }
 
-  var freeKilobytes: Int? { FileSystem.space(at: ".").map { Int($0.freeBytes >> 10) } }
+  var freeKilobytes: Int? {
+    let environment = commandContext.environment
+    // The state folder may not exist yet.
+    return [StateFolder.path(environment), environment["XDG_STATE_HOME"] ?? environment["HOME"]]
+      .compactMap { $0.flatMap(FileSystem.space) }.first.map { Int($0.freeBytes >> 10) }
+  }
 
   func isTaken(_ port: WeaviateAdmin.PublishedPort) -> Bool {
     let name = SocketAddress.Name(host: port.address, port: UInt16(clamping: port.number))
@@ -146,6 +151,26 @@ struct LocalRepairHost: RepairHost {
     log(
       "edited \(path.lastPathPart ?? path); \(copy.lastPathPart ?? copy) has it as this step found it"
     )
+  }
+
+  func take(_ cluster: ClusterSnapshot) throws -> String {
+    var snapshot: Snapshot
+    let nodes = (try? ContainerInspection.list(json: Array(cluster.containers.utf8))) ?? []
+    do {
+      snapshot = try Snapshot(ofCluster: nodes) { $0.contains(".logtriage-") }
+    } catch {
+      throw RepairError.failed(error.reason, next: Self.fileAdvice)
+    }
+    let journal = "\(FolderProject.resolved("."))/\(cluster.journal.path)"
+    snapshot.files.append(journal)
+    snapshot.earlierTexts[journal] = cluster.journal.text
+    (snapshot.settings, snapshot.clients) = (cluster.settings, cluster.clients)
+    let taken = SnapshotStore(commandContext.environment).take(snapshot) { text in
+      for line in text.split(separator: "\n") { log(String(line)) }
+    }
+    if let script = taken.script { return script }
+    guard !isInterrupted else { throw RepairError.interrupted }
+    throw RepairError.failed(taken.failure ?? "it is incomplete", next: Self.fileAdvice)
   }
 
   func lostParts(of project: String) -> (certain: [String], doubtful: [String]) {

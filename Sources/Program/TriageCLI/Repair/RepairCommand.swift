@@ -1,4 +1,5 @@
 import Diagnosis
+import Findings
 import WeaviateAdmin
 import WeaviateTriage
 
@@ -35,6 +36,8 @@ struct StepOutput {
   var text: String = ""
   /// Only a full `verify` has one.
   var verdict: ClusterVerdict?
+  /// How to take back the repair that the step belongs to.
+  var restoreLine: String?
 
   var printed: String { text + (verdict.map { $0.line + "\n" } ?? "") }
 }
@@ -44,6 +47,7 @@ extension RepairCommand {
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var output = StepOutput()
+    var wayBack: String { output.restoreLine.map { SanitizedText.line($0) + "\n" } ?? "" }
     do {
       try ClusterStep.perform(verb, words, commandContext) { repair in
         try verb.run(repair, words, output: &output)
@@ -51,7 +55,7 @@ extension RepairCommand {
           throw RepairError.failed("the cluster is not whole", next: next)
         }
       }
-      return (output.printed, "", ExitStatus.nothingFound.rawValue)
+      return (output.printed, verb == .setAside ? wayBack : "", ExitStatus.nothingFound.rawValue)
     } catch let error as UsageError {
       return usageError("\(error)")
     } catch RepairError.notConfirmed(let plan) {
@@ -59,7 +63,8 @@ extension RepairCommand {
     } catch {
       let failure = ClusterStep.Failure(error, isInterrupted: commandContext.isInterrupted())
       let next = RepairError.advice(failure.next)
-      return (output.printed, "error: \(failure.reason)\nnext: \(next).\n", failure.status.rawValue)
+      let errors = "\(wayBack)error: \(failure.reason)\nnext: \(next).\n"
+      return (output.printed, errors, failure.status.rawValue)
     }
   }
 }
@@ -80,6 +85,7 @@ extension ClusterRepair.Options {
     services = words.list("--services")
     containers = words.list("--containers")
     isConfirmed = words.has("--yes")
+    waivesSnapshot = words.has("--no-backup")
     conflictChoice = words["--conflicts"].flatMap(ConflictChoice.init)
     timeout = words["--timeout"].flatMap(Double.init)
     let keys = try ClusterKeyOptions(words, commandContext)

@@ -76,12 +76,12 @@ extension ClusterRepair {
     return ["The \(backlog.phrase), which need \(room).", deletes, rebuild]
   }
 
-  /// The room for copies, new replicas and archives; volumes on one file system add up.
+  /// The room for copies, new replicas and a snapshot; volumes on one file system add up.
   func rooms(for schema: [CollectionSchema], settingAside aside: [RepairNode]) throws -> [Room] {
     let sizes: [[ShardCopy]] = try nodes.map(shardSizes)
     let all: [ShardCopy] = Array(sizes.joined())
-    let archives: Int =
-      aside.isEmpty ? 0 : all.filter { !aside.services.contains($0.service) }.bytes
+    let isCopied: Bool = !aside.isEmpty && !options.waivesSnapshot && restoreLine == nil
+    let snapshot: Int = isCopied ? all.bytes : 0
     let disks: [(node: RepairNode, use: DiskUse)] = try nodes.map { ($0, try disk(of: $0)) }
     var rooms: [Room] = disks.map(\.use).distinct(by: \.device).map { use in
       let sharing: [RepairNode] = disks.filter { $0.use.device == use.device }.map(\.node)
@@ -89,15 +89,15 @@ extension ClusterRepair {
         all.growth(on: node.service, of: nodes.count, schema, aside: aside.services)
       }
       let limit: Int = sharing.compactMap(\.readOnlyPercentage).min() ?? 100
-      // The engine does not say where this folder lies; the same free space is taken as the sign.
+      // The engine does not say where snapshots lie; the same free space is taken as the sign.
       let holdsFolder: Bool = abs(use.available - (host.freeKilobytes ?? 0)) < use.available / 100
       return Room(
         place: "on the disk of \(sharing.list), which turns read-only at \(limit)%",
-        needed: (growth.reduce(0, +) + (holdsFolder ? archives : 0)) >> 10,
+        needed: (growth.reduce(0, +) + (holdsFolder ? snapshot : 0)) >> 10,
         usable: min(use.available, use.total * limit / 100 - use.used))
     }
-    if archives > 0, let free = host.freeKilobytes {
-      rooms.append(Room(place: "in this folder", needed: archives >> 10, usable: free))
+    if snapshot > 0, let free = host.freeKilobytes {
+      rooms.append(Room(place: "for a snapshot", needed: snapshot >> 10, usable: free))
     }
     return rooms
   }

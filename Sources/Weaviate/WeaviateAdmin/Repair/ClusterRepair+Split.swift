@@ -5,7 +5,7 @@ import Weaviate
 extension ClusterRepair {
   static let asideFolder = "before-repair"
 
-  /// Takes the inventory, stops clients and nodes, and moves some data into `before-repair`.
+  /// Takes the inventory, stops clients and nodes, takes a snapshot, and moves some data into `before-repair`.
   ///
   /// The collections in `leaving` will not be copied back.
   package func setAside(_ wanted: [RepairNode], leaving: [String] = []) throws {
@@ -38,6 +38,8 @@ extension ClusterRepair {
         return host.logProgress("the data of \(wanted.list) is set aside")
       }
       journal = planned
+      // The snapshot from before the first round stays the way back.
+      if goesOn { journal.restoreScript = earlier.restoreScript }
     }
     let (moved, clients) = (try nodes(journal.aside), try runningClients())
     let warnings: [String] =
@@ -56,12 +58,12 @@ extension ClusterRepair {
     try record { $0 = journal }
     try pause(clients)
     if journal.stage == .listed { try saveSchemas() } else { try addCollectionsMadeSince() }
-    try stop(nodes)
+    let restoreScript: String? = try stopForSnapshot(after: earlier)
     if journal.stage == .listed {
       // Only the files of a stopped node are complete.
       let shards: [ShardCopy] = try nodes.flatMap { try storedShards(of: $0) }
-      for node in nodes where !moved.contains(node) { try saveVolume(of: node) }
       try record {
+        $0.restoreScript = restoreScript
         ($0.stage, $0.inventory.shards) = (.stopped, $0.inventory.withoutDamaged(shards))
       }
     }

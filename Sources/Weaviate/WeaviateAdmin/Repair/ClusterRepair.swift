@@ -17,6 +17,8 @@ package struct ClusterRepair: Sendable {
     /// The containers that are nodes, where there is no compose project.
     package var containers: [String] = []
     package var isConfirmed = false
+    /// Whether a split is repaired without a snapshot.
+    package var waivesSnapshot: Bool = false
     /// Whether the engine is on another machine, whose ports are not those of this one.
     package var isRemote = false
     /// What to do with objects that only some replicas have deleted; nil to ask the user.

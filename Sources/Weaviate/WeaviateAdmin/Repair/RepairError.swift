@@ -54,6 +54,7 @@ package enum Refusal: String, Sendable {
   case clusterSplit = "cluster-split"
   case notNeeded = "not-needed"
   case noRoom = "no-room"
+  case noSnapshot = "no-snapshot"
   case forgottenFolder = "forgotten-folder"
   case keptNodesDiffer = "kept-nodes-differ"
   case collectionInNoSchema = "collection-in-no-schema"

@@ -7,7 +7,7 @@ package protocol RepairHost: Sendable {
   /// The size of a file in bytes; nil if it does not exist.
   func size(of path: String) -> Int?
   func read(_ path: String) -> String?
-  /// The free space of the current folder; nil if unknown.
+  /// The free space for snapshots; nil if unknown.
   var freeKilobytes: Int? { get }
   /// Whether a program listens on a port.
   func isTaken(_ port: PublishedPort) -> Bool
@@ -23,6 +23,8 @@ package protocol RepairHost: Sendable {
   func remove(_ path: String)
   /// Edits the compose files; `values` maps each service to variables, where nil removes one.
   func setEnvironment(_ values: [String: [String: String?]]) throws
+  /// Copies the data of stopped nodes and their compose files, and returns the restore script's path.
+  func take(_ snapshot: ClusterSnapshot) throws -> String
   /// The parts of collections that a diagnosis of a project finds lost; only its logs show some.
   func lostParts(of project: String) -> (certain: [String], doubtful: [String])
   /// Changes what is kept about the damage of a node, and returns the result.

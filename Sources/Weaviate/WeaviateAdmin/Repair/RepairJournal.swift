@@ -76,6 +76,8 @@ package struct RepairJournal: Equatable, Sendable {
   package var isShared = false
   /// When the repair was finished, in seconds since 1970; nil in journals of older releases.
   package var ended: Int?
+  /// The path of the script that restores the snapshot from before the repair.
+  var restoreScript: String?
 
   package init() {}
 
@@ -89,6 +91,7 @@ package struct RepairJournal: Equatable, Sendable {
   /// The text without the inventory, as evidence for a report.
   package var progress: String {
     var short = self
+    short.restoreScript = nil
     (short.inventory, short.read, short.restored) = (Inventory(), [], [])
     short.vanished = VanishedObjects(counts: vanished.counts, accepted: vanished.accepted)
     return short.text
@@ -215,6 +218,7 @@ package struct RepairJournal: Equatable, Sendable {
     ]
     for (name, path) in Self.lists { members[name] = list(self[keyPath: path]) }
     for (name, path) in Self.flags { members[name] = .bool(self[keyPath: path]) }
+    members["restoreScript"] = restoreScript.map(JSONValue.string)
     return JSONValue.object(members.merging(vanished.members) { $1 }).line + "\n"
   }
 
@@ -266,6 +270,7 @@ extension RepairJournal {
     disputed = value["disputed"] == nil ? changedStrategies : disputed.filter(NodeQuery.isPlain)
     rewrittenFolder = value["rewrittenFolder"]?.string
     vanished = VanishedObjects(journal: value)
+    restoreScript = value["restoreScript"]?.string
     generation = min(value["generation"]?.integer ?? 1, 1 << 50)
     revision = min(value["revision"]?.integer ?? 0, 1 << 50)
     unmended = (value["unmended"]?.members ?? [:]).compactMapValues(\.integer)

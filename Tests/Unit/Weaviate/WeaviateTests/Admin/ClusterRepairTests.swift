@@ -54,6 +54,9 @@ private final class FakeHost: RepairHost, NodeTransport {
   func isTaken(_ port: PublishedPort) -> Bool { takenPorts.contains(port.number) }
   var reachesContainers: Bool { false }
   func entries(of folder: String) -> [String] { [] }
+  func take(_ snapshot: ClusterSnapshot) throws -> String {
+    throw RepairError.unexpected("no disk")
+  }
   func lostParts(of project: String) -> (certain: [String], doubtful: [String]) { ([], []) }
   func damage(of service: String, in project: String?, _ change: (inout KnownDamage) -> Void)
     -> KnownDamage

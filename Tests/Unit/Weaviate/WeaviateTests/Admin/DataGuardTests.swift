@@ -83,6 +83,9 @@ private struct OneNode: RepairHost, NodeTransport {
   func isTaken(_ port: PublishedPort) -> Bool { false }
   var reachesContainers: Bool { false }
   func entries(of folder: String) -> [String] { [] }
+  func take(_ snapshot: ClusterSnapshot) throws -> String {
+    throw RepairError.unexpected("no disk")
+  }
   func lostParts(of project: String) -> (certain: [String], doubtful: [String]) { ([], []) }
   func damage(of service: String, in project: String?, _ change: (inout KnownDamage) -> Void)
     -> KnownDamage

@@ -193,6 +193,9 @@ final class SimulatedCluster: RepairHost, NodeTransport {
   var freeKilobytes: Int? { nil }
   var reachesContainers: Bool { false }
   func isTaken(_ port: PublishedPort) -> Bool { false }
+  func take(_ snapshot: ClusterSnapshot) throws -> String {
+    throw RepairError.unexpected("no disk")
+  }
   func lostParts(of project: String) -> (certain: [String], doubtful: [String]) { ([], []) }
   func damage(of service: String, in project: String?, _ change: (inout KnownDamage) -> Void)
     -> KnownDamage
