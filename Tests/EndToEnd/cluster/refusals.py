@@ -245,6 +245,8 @@ def snapshot_that_fails() -> None:
     cluster = Cluster(**SPLIT, waives_snapshot=False)
     cluster.refuses("no-snapshot", SET_ASIDE)
     assert not cluster.did("before-repair") and not cluster.stack.stopped
+    # These nodes are split until the first change.
+    cluster.stack.changes.clear()
     cluster.again("--no-backup")
     cluster.joins()
 
