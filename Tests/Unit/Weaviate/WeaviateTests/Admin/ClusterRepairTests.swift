@@ -41,6 +41,7 @@ private final class FakeHost: RepairHost, NodeTransport {
     if ["logs", "ps", "image"].contains(words[0]) { return "" }
     if words.contains("--help") { return "--pull" }
     if words.contains(where: { $0.contains("cat \(RepairMark.folder)") }) { return "" }
+    if words.contains(where: { $0.contains("stat -c %Y") }) { return "" }
     let change = words.contains("sleep") ? "hold" : words.joined(separator: " ")
     changes.withLock { $0.append(change) }
     return "id\n"
