@@ -282,9 +282,10 @@ def kept_node_named_for_recovery() -> None:
 
 @case
 def start_before_the_data_is_aside() -> None:
-    cluster = Cluster(fails="tar", **SPLIT)
+    cluster = Cluster(fails="stop", **SPLIT)
     cluster.shell(f"logtriage cluster {SET_ASIDE}", 1)
     cluster.stack.fails = None
+    cluster.stack.changes.clear()
     cluster.shell(cluster.refuses("not-set-aside", START)[0])
     cluster.joins()
 

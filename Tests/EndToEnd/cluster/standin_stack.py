@@ -238,6 +238,7 @@ class Stack:
         if verb == "inspect": return {"out": "shop\n"}
         if verb == "container" and rest[1] in self.open: return {"out": json.dumps([{**self.state(rest[1]), "NetworkSettings": {"Ports": {"8080/tcp": [{"HostIp": "127.0.0.1", "HostPort": str(self.open[rest[1]][1])}]}}}])}
         if verb == "container": return {"out": json.dumps([{**self.with_data_port(self.state(rest[1])), "Config": {"Image": self.image, "Hostname": rest[1], "Env": [f"PERSISTENCE_DATA_PATH={DATA}"]}, "Mounts": self.mounts.get(rest[1], []) + [{"Destination": "/data", "Source": "/mount"}]}])}
+        if verb == self.fails == "stop": return {"status": 1}
         if verb == "system": self.make_room()
         if verb in ("debug", "sudo"): self.note(verb, *rest); self.counts = {}
         if verb == "cp" and rest[-1] == "-": return {"run": ["tar", "-C", str(self.home), "-cf", "-", "ps.txt"], "env": {}}
