@@ -277,7 +277,7 @@ save_unmounted() {
 }
 
 restore_file() { [ ! -e "file-$1" ] || cmp -s "file-$1" "$2" || { cat "file-$1" > "$2" && say "Restored $2."; }; }
-variables() { for name in $members; do inspect "$name" '{{range .Config.Env}}{{println .}}{{end}}' | sort; done | cksum; }
+sum_of_variables() { for name in $members; do inspect "$name" '{{range .Config.Env}}{{println .}}{{end}}' | sort; done | cksum; }
 create() { engine compose "$@" up --no-start --no-deps --no-build --pull never $services; }
 
 # Gives the members the settings and the image of the snapshot, without starting them.
@@ -286,7 +286,7 @@ recreate_members() {
   if [ -n "$project_options" ]; then
     each_file restore_file && create $project_options || return
     # The files may have had an edit that the containers had not got yet.
-    ! members_fit || { [ -e variables ] && [ "$(variables)" != "$(cat variables)" ]; } || return 0
+    ! members_fit || { [ -e variables ] && [ "$(sum_of_variables)" != "$(cat variables)" ]; } || return 0
   fi
   { say services:; each_member pin_service; } > pins.yaml
   create $saved_options -f "$PWD/settings.yaml" -f "$PWD/pins.yaml" || return
@@ -331,7 +331,7 @@ take() {
   require_space_for_archive
   find_users
   for name in $own $writers; do signs_of "$name"; done > signs
-  [ -z "$project_options" ] || variables > variables
+  [ -z "$project_options" ] || sum_of_variables > variables
   if [ "$method" = pause ]; then pause $own; else stop $own; fi || exit
   for name in $own; do
     [ "$method.$is_server.$(inspect "$name" '{{.State.ExitCode}}')" != stop.yes.137 ] ||
