@@ -27,8 +27,9 @@ extension FixJournal {
     func forget() { for record in own { remove(record) } }
     let edits = own.filter { !$0.entry.files.isEmpty }
     let wasFinal = own.contains { $0.entry.isFinal == true }
-    // The restore of a snapshot takes such a repair back, with its edits.
-    let files = edits.flatMap(\.entry.files)
+    // The restore of a snapshot takes such a repair back, with the edits of its first run.
+    let runs = all.prefix { $0.entry.isFinal == true }
+    let files = runs.first { !$0.entry.files.isEmpty }?.entry.files ?? []
     let isTakenBack = !files.isEmpty && files.allSatisfy { Self.contents($0.path) == $0.before }
     let isFinal = wasFinal && !isTakenBack
     guard !edits.isEmpty, !wasFinal else {
