@@ -14,6 +14,8 @@ enum FourPartVersion {
     "from", "to", "for", "by", "via", "at", "on", "of", "and", "or", "with", "is", "allow", "deny",
     "ban", "unban", "block", "ping", "connect", "forward", "tcp", "udp", "visitor", "login",
   ]
+  /// Those of them in which the name of an image may end, as `clickhouse-server` does.
+  private static let imageEndings: Set<String> = ["server", "proxy", "gateway", "client"]
   /// The first three numbers of nearly all versions are below it, and those of one address in 450.
   private static let smallNumber: UInt8 = 32
 
@@ -33,6 +35,7 @@ enum FourPartVersion {
     if link == "/", name.first?.isUpper == true, numbers[1] == 0 { return true }
     guard numbers.prefix(3).allSatisfy({ number in number < smallNumber }) else { return false }
     if followsWordOfVersions(range.lowerBound, in: bytes) { return true }
+    if link == ":", name.contains(UInt8(ascii: "-")), imageEndings.contains(word) { return true }
     let isVerb = word.hasSuffix("ed") || word.hasSuffix("ing")
     return name.contains(where: \.isLetter) && !isVerb && !addressLabels.contains(word)
       && [" ", " (", "/", ":", "@", "-", "==", ">=", "<=", "~=", " (= ", " (~> ", " (>= "].contains(

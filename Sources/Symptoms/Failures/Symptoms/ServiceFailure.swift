@@ -3,6 +3,7 @@ import BuiltInPatterns
 package import Findings
 package import Health
 package import Places
+import Redaction
 import Rules
 
 /// The decisive line of a service's log, and the finding made of it.
@@ -281,6 +282,7 @@ package struct ServiceFailure: Sendable {
   private static func isName(_ object: String) -> Bool {
     object.count <= 60 && !object.contains("::") && object.first != "_"
       && object.allSatisfy { $0.isLetter || $0.isNumber || "/._-:@+".contains($0) }
+      || Placeholder.addresses(in: object) == [object]
   }
 }
 
