@@ -27,17 +27,11 @@ remedy:
     - do: If reads of deleted ids still fail, set the collection's deletionStrategy to TimeBasedResolution
       unless: [weaviate/api/replicas-alike]
       optional: true
-    - do: Set the deletionStrategy of {found.collection} to TimeBasedResolution
+    - do: Check that the replicas hold the same objects
+      when: [weaviate/api/replicas-alike]
+      command: '{cluster:verify}'
+      otherwise: []
+    - do: If they do, set the collection's deletionStrategy to TimeBasedResolution
       why: reads of deleted ids then return 404
       when: [weaviate/api/replicas-alike]
-      for-each: found.collection
-      command: >-
-        {cluster:verify} && {weaviate.curl} -s localhost:{weaviate.any.port}/v1/schema/{found.collection}
-        | sed 's/"NoAutomatedResolution"/"TimeBasedResolution"/'
-        | {weaviate.curl} -s -X PUT -H 'Content-Type: application/json' -d @-
-        localhost:{weaviate.any.port}/v1/schema/{found.collection}
-      otherwise:
-        do: >-
-          Once `logtriage cluster verify` passes, set the collection's deletionStrategy to
-          TimeBasedResolution
 source: live servers, 1.27.27, 1.32.5, 1.36.21 and 1.39.0
