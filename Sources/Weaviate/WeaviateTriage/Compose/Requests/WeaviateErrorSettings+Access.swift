@@ -69,7 +69,7 @@ extension WeaviateErrorSettings {
     let title: String =
       named.map { "\(Self.fileOption) is \($0), but the file is mounted at \(file.target)" }
       ?? "No \(Self.fileOption) names \(file.target)"
-    return CheckRule("compose/weaviate/for-error/config-file", title).finding(
+    return rule("config-file", title).finding(
       .info, service, title, at: [service.evidence(of: "command")],
       values: ["object": [Self.fileOption], "path": [file.target]], fixes: [change])
   }

@@ -64,12 +64,16 @@ struct WeaviateErrorSettings {
 
   // MARK: Findings
 
+  func rule(_ name: String, _ title: String) -> CheckRule {
+    CheckRule("compose/weaviate/for-error/\(name)", title)
+  }
+
   /// A finding about settings of a service; `objects` are the names that a reader has to look at.
   func finding(
     _ name: String, _ service: ComposeService, _ title: String, objects: [String],
     fixes: [SettingChange?] = []
   ) -> Finding {
-    CheckRule("compose/weaviate/for-error/\(name)", title).finding(
+    rule(name, title).finding(
       .info, service, title, at: objects.map { service.evidence(ofVariable: $0) },
       values: ["object": objects], fixes: fixes)
   }

@@ -14,7 +14,8 @@ struct ClusterTicketTests {
     let page = Self.ticket("async-replication-disabled")
     let screen = try #require(page.firstRange(of: "</header>").map { page[..<$0.lowerBound] })
     for part in [
-      "bootstrapping", "node1 only", "Why:", "RAFT_JOIN: node1,node2,node3", "not before",
+      "async replication disabled", "node1 only", "Why:", "RAFT_JOIN: node1,node2,node3",
+      "not before",
     ] {
       #expect(screen.contains(part), "\(part)")
     }

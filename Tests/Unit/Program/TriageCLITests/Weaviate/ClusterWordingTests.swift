@@ -35,7 +35,9 @@ struct ClusterWordingTests {
 
   @Test func anEditThatMustWaitIsNotWordedAsAnInstruction() {
     let text = report(recording: "raft-join-differs-per-node@1.32.5")
-    #expect(text.contains("a later step changes this to 3") && !text.contains("change this to"))
+    let beforeDiff = text.split(separator: "+ RAFT_JOIN").first ?? ""
+    #expect(beforeDiff.contains("danger: Do not just") && beforeDiff.count < text.count)
+    #expect(!text.contains("change this to"))
   }
 
   @Test func anErrorIsNotQuotedAgainWithAnotherUUID() {
