@@ -27,7 +27,8 @@ struct TicketTests {
     let screen = MarkdownRenderer().render(try report()).split(separator: "\n").prefix(16)
     try expectOrder(
       [
-        "weaviate, 2026-11-23: ", "separate clusters", "Project `weaviate`", "at 2026-11-23", "Docker",
+        "weaviate, 2026-11-23: ", "separate clusters", "Project `weaviate`", "at 2026-11-23",
+        "Docker",
         ":1.32.5", "Danger", "RAFT_JOIN: node1", "async replication disabled on shard",
       ],
       in: screen.joined())
