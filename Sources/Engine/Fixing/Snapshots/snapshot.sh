@@ -15,6 +15,8 @@ say() { printf '%s\n' "$*"; }
 fail() { say "$*" >&2; exit 1; }
 inspect() { engine container inspect -f "$2" "$1" 2> /dev/null; }
 lines() { [ ! -e "$1" ] || awk '!seen[$0]++' "$1"; }
+# A killed process exists until its parent has waited for it.
+is_alive() { kill -0 "$1" 2> /dev/null && ! grep -qs '^State:.Z' "/proc/$1/status"; }
 megabytes() { echo "$((($1 + 1023) / 1024)) MB"; }
 
 # The helper is an idle container with the storage of part N at /snapshot/N. It reads and writes files of any owner.
@@ -186,7 +188,7 @@ save_file() { [ ! -e "$2" ] || [ -e "$folder/file-$1" ] || cp "$2" "$folder/file
 
 copy_to() {
   folder=$1
-  while sleep 5 > /dev/null 2>&1 && kill -0 $$ 2> /dev/null; do
+  while sleep 5 > /dev/null 2>&1 && is_alive $$; do
     say "copied $(megabytes "$(du -sk "$folder" | cut -f 1)") of $(megabytes "$total")"
   done 3>&- &
   ticker=$!
@@ -315,7 +317,7 @@ clean_up() {
 
 begin() {
   if ! ln -s $$ lock 2> /dev/null; then
-    ! kill -0 "$(readlink lock)" 2> /dev/null || fail "This script is running already. If it is not, delete $PWD/lock."
+    ! is_alive "$(readlink lock)" || fail "This script is running already. If it is not, delete $PWD/lock."
     rm -f lock && ln -s $$ lock || exit
   fi
   trap 'clean_up $?' EXIT
@@ -344,7 +346,7 @@ take() {
 
 # Starts the containers again if `take` is killed.
 guard() {
-  while kill -0 "$1" 2> /dev/null && [ "$(readlink lock)" = "$1" ]; do sleep 1; done
+  while is_alive "$1" && [ "$(readlink lock)" = "$1" ]; do sleep 1; done
   [ "$(readlink lock)" != "$1" ] || clean_up 1
 }
 
