@@ -188,10 +188,12 @@ extension BundleReading {
     outcome.report.assessment.remedies = outcome.safeguards
   }
 
-  /// A note on a repair of this project that was killed, or whose rollback failed.
+  /// A note on a repair or restore of this project that was killed, or whose rollback failed.
   package func unfinishedRepair(_ environment: [String: String]) -> String? {
-    let folder = ProjectLabels(outcome.containers).folder
-    return folder.isEmpty ? nil : FixJournal(environment).unfinishedNote(in: folder)
+    let labels = ProjectLabels(outcome.containers)
+    guard !labels.folder.isEmpty else { return nil }
+    return labels.name.flatMap(SnapshotStore(environment).unfinishedRestore)
+      ?? FixJournal(environment).unfinishedNote(in: labels.folder)
   }
 
   /// Adds to the remedies of a running stack the obstacles that its engine and compose show.

@@ -194,8 +194,11 @@ def interruptions() -> None:
         copies = len(list(stack.script.parent.glob("before-restore-*")))
         assert stack.disturbed(restore, "kill -KILL 0", UNPACKING).returncode == -signal.SIGKILL
         assert "until its interrupted restore" in stack.project.run("$LT memory --forget --delete-backups")
+        for command in ["$LT", FIX]:
+            assert "Start no container" in " ".join(stack.project.run(command, status=1).split())
         said = stack.disturbed(restore, "kill -INT 0", UNPACKING).stdout
         assert "Continuing" in said and "Restored" in said and stack.ask(SUM) == saved, said
+        assert "Start no" not in stack.project.run("$LT || true")
         undo = re.findall(r"(?m)^  (sh .*)", said)
         assert len(undo) == copies + 1, said
         stack.project.run(undo[-1])

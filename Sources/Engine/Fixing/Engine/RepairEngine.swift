@@ -79,8 +79,11 @@ package final class RepairEngine {
     result.isPreventive =
       proposer?.followsRules != false && !diagnosis.isBroken
       && diagnosis.assessment.remedies.contains(where: diagnosis.isSafeguard)
-    do {
+    do throws(FixFailure) {
       lock = try journal.lock(site.folder)
+      if let restore = SnapshotStore(journal.environment).unfinishedRestore(in: site.name) {
+        throw FixFailure(reason: restore, kind: .notApplied)
+      }
       let unfinished = journal.records(of: site.folder, suffix: FixJournal.openSuffix)
       if let record = unfinished.first(where: \.canUndo) {
         user.show("UNFINISHED", redacted(record.unfinishedNote))

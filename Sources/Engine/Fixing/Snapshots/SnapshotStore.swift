@@ -101,26 +101,49 @@ package struct SnapshotStore {
     return ShellWord.line(["sh", "\(folder)/\(scriptName)"])
   }
 
+  /// Says how to finish a restore that has left a project with half of its files.
+  func unfinishedRestore(in project: String) -> String? {
+    let own = folders.filter { folder in Self.owners(of: folder).first == project }
+    return own.flatMap(Self.copies).first(where: Self.isRestoring).flatMap(Self.restoreCommand)
+      .map { command in
+        "The restore of a snapshot is unfinished. Start no container before you have run: \(command)"
+      }
+  }
+
   /// The snapshots, for `logtriage memory`.
   var items: [StateItem] {
-    (root.map(StateFolder.paths) ?? []).filter(StateFolder.isFolder).map { folder in
-      let copies = [folder] + StateFolder.paths(in: folder).filter(StateFolder.isFolder)
+    folders.map { folder in
+      let copies = Self.copies(in: folder)
       let bytes = copies.flatMap(StateFolder.paths).compactMap { path in
         try? FileMetadata(path: path, followsLinks: false).size
       }
       let commands = copies.compactMap(Self.restoreCommand)
-      let owners: [String] = StateFile("\(folder)/\(FixJournal.ownerFile)").value() ?? []
       let kind = commands.isEmpty ? "an unfinished snapshot" : "the snapshot"
       var item = StateItem(
         "\(kind) \(folder.lastPathPart ?? "") (\(Self.size(bytes.reduce(0, +) >> 10)))",
-        paths: [folder], owners: Set(owners))
+        paths: [folder], owners: Set(Self.owners(of: folder)))
       item.details = commands
-      let isRestoring = copies.contains { copy in
-        FileSystem.kind(of: "\(copy)/\(Self.restoreMark)") != nil
-      }
-      item.retention = isRestoring ? .kept(until: "its interrupted restore is finished") : .onlyCopy
+      item.retention =
+        copies.contains(where: Self.isRestoring)
+        ? .kept(until: "its interrupted restore is finished") : .onlyCopy
       return item
     }
+  }
+
+  private var folders: [String] { (root.map(StateFolder.paths) ?? []).filter(StateFolder.isFolder) }
+
+  /// A snapshot's folder, and those of the data that its restores have replaced.
+  private static func copies(in folder: String) -> [String] {
+    [folder] + StateFolder.paths(in: folder).filter(StateFolder.isFolder).flatMap(copies)
+  }
+
+  /// The name of its project, and then the folder.
+  private static func owners(of folder: String) -> [String] {
+    StateFile("\(folder)/\(FixJournal.ownerFile)").value() ?? []
+  }
+
+  private static func isRestoring(_ folder: String) -> Bool {
+    FileSystem.kind(of: "\(folder)/\(restoreMark)") != nil
   }
 
   static func size(_ kilobytes: Int) -> String { Phrase.number((kilobytes + 1023) >> 10) + " MB" }
