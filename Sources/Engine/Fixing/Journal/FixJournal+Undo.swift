@@ -28,9 +28,10 @@ extension FixJournal {
     let edits = own.filter { !$0.entry.files.isEmpty }
     let wasFinal = own.contains { $0.entry.isFinal == true }
     // The restore of a snapshot takes such a repair back, with the edits of its first run.
-    let runs = all.prefix { $0.entry.isFinal == true }
-    let files = runs.first { !$0.entry.files.isEmpty }?.entry.files ?? []
-    let isTakenBack = !files.isEmpty && files.allSatisfy { Self.contents($0.path) == $0.before }
+    let isTakenBack = all.prefix { $0.entry.isFinal == true }.contains { run in
+      let files = run.entry.files.filter { $0.before != $0.after }
+      return !files.isEmpty && files.allSatisfy { Self.contents($0.path) == $0.before }
+    }
     let isFinal = wasFinal && !isTakenBack
     guard !edits.isEmpty, !wasFinal else {
       var reason = "the last repair, \(last.name), "
