@@ -91,7 +91,6 @@ struct PendingEdits: CauseSource {
     }
     let what = newerSources.isEmpty ? "image" : newerSources.listed(max: 2)
     let title = "\(name) still runs the old \(what)"
-    // The class of an unknown line may be a guess, which a stack trace outweighs.
     let isRaised = line.flatMap(stack.code)?.isEditedSince == true
     let failureClass = incident?.classes.first ?? (isRaised ? .programBug : line?.failureClass)
     let isLinked =

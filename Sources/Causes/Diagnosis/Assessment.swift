@@ -32,10 +32,6 @@ package struct Assessment: Equatable, Sendable {
   package var services: [ServiceStatus] = []
   /// The ongoing faults, the most important first.
   package var incidents: [Incident] = []
-  /// Causes that rest only on a similarity to known messages.
-  ///
-  /// They are never the answer.
-  package var guesses: [FoundCause] = []
   /// The sentences of the summary that are about no single service or cause.
   package var caveats: [String] = []
   /// The services whose state the summary tells, where no fault is seen.

@@ -23,11 +23,6 @@ struct DiagnosisWriter {
     var result = StackDiagnosis(base, proving: choice.chosen.map(\.cause).provenFaults)
     let chosen = Self.ranked(choice.chosen, by: result.incidents)
     (result.choice, result.entries) = (choice, entries(chosen, of: choice))
-    result.guesses = matches.flatMap { CauseFileSource(matched: $0).guesses }.filter { guess in
-      !chosen.contains {
-        $0.ground == .causeFile && (guess.incident == nil || $0.cause.incident == guess.incident)
-      }
-    }
     let accepted = result.causes.filter(\.isAccepted)
     let past = matches.flatMap(\.past).filter { past in !accepted.contains { $0.id == past.id } }
       .distinct(by: \.id).sorted { $0.last?.nanoseconds ?? 0 > $1.last?.nanoseconds ?? 0 }

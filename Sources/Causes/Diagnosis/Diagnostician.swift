@@ -46,9 +46,6 @@ package struct Diagnostician {
   private func absence(of id: String, in diagnosis: StackDiagnosis) -> String {
     guard let cause = library.cause(id) else { return "no candidate and no service has this name" }
     let found = Observations(diagnosis.base)
-    if diagnosis.guesses.contains(where: { $0.id == id }) {
-      return "a guess, since a line is only similar to known messages"
-    }
     if diagnosis.recovered.contains(where: { $0.cause.id == id }) {
       return "was a candidate and is over"
     }

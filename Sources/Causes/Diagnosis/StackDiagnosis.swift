@@ -12,7 +12,6 @@ package struct StackDiagnosis {
   package let incidents: [Incident]
   /// The present causes, the most probable first.
   package var entries: [DiagnosedCause] = []
-  package var guesses: [FoundCause] = []
   package var ruledOut: [RuledOutCause] = []
   package var risks: [Risk] = []
   /// The causes that the risks may become, each with the remedy of its file.
@@ -103,7 +102,7 @@ extension Assessment {
       effects: diagnosis.effects + diagnosis.incidents.prefix(1).compactMap(\.slowWork),
       timeline: diagnosis.timeline, onset: diagnosis.onset, isFaultSeen: isFaultSeen,
       services: diagnosis.services,
-      incidents: diagnosis.incidents, guesses: diagnosis.guesses)
+      incidents: diagnosis.incidents)
     caveats = VerdictTable(diagnosis).caveats
     starts = StackStarts(diagnosis.base.health)
     guard verdict == .unknown, !isFaultSeen else { return }

@@ -230,7 +230,6 @@ class ReportRedaction {
   private func redact(_ assessment: inout Assessment) {
     hide(&assessment.summary)
     update(&assessment.causes, redact)
-    update(&assessment.guesses, redact)
     update(&assessment.services) { service in
       hide(&service.why.text)
       hide(&service.notes)

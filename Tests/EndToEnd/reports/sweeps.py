@@ -44,7 +44,7 @@ def report(path: pathlib.Path) -> Any:
 
 
 def first_cause(path: pathlib.Path) -> str | None:
-    return next((cause["id"] for cause in report(path)["causes"] if not cause.get("guess")), None)
+    return next((cause["id"] for cause in report(path)["causes"]), None)
 
 
 def explanation_agrees(stack: pathlib.Path) -> None:

@@ -12,10 +12,6 @@ struct CauseFileSource {
 
   var candidates: [Candidate] { matched.present.map(candidate) }
 
-  var guesses: [FoundCause] {
-    matched.guesses.map(candidate).filter { $0.link != nil }.map(\.cause)
-  }
-
   private func candidate(_ match: FoundCause) -> Candidate {
     let (link, file) = (matched.link(of: match), library.cause(match.id))
     let scored = link == nil || link == .proof ? match : inIncident(match)

@@ -85,7 +85,7 @@ struct MismatchSource {
     let line = base.decisive[mismatch.client]
     let showing = accepted.filter { shows($0, mismatch) }
     let isOfItsClass = line?.failureClass.map(mismatch.kind.failureClasses.contains) ?? false
-    let hasOtherClass = line.map { !isOfItsClass && statesFault($0) } ?? false
+    let hasOtherClass = line.map { !isOfItsClass && statesFault($0, besides: mismatch) } ?? false
     // A server's own line on a refused login counts, whatever its client makes of the refusal.
     if hasOtherClass, showing.isEmpty || mismatch.kind.isOfAddress { return nil }
     // A cause that has a wrong setting of its own needs no other.
@@ -219,17 +219,12 @@ struct MismatchSource {
       }
   }
 
-  /// Whether a line has a class that is more than a similarity to known messages.
-  ///
-  /// The name of an exception, such as `SyntaxError:`, is more than that.
-  private func statesFault(_ line: DecisiveLine) -> Bool {
-    let isGuess = base.findings.all.contains {
-      $0.service == line.service && $0.values["guess"] != nil
-    }
+  /// Whether a line has a class, or is an exception that does not name the mismatch.
+  private func statesFault(_ line: DecisiveLine, besides mismatch: SettingMismatch) -> Bool {
     let namesException = line.evidence.text.split(separator: " ").prefix(8).contains { word in
       ["Error:", "Exception:"].contains { word.hasSuffix($0) && word != $0 }
     }
-    return line.failureClass != nil && (!isGuess || namesException)
+    return line.failureClass != nil || namesException && mismatch.mention(in: line.evidence.text) != .this
   }
 
   private func lines(of causes: [FoundCause]) -> [Finding] {

@@ -7,8 +7,6 @@ struct MatchedCauses {
   let text: PassageContext
   /// The causes whose evidence is current, the best first.
   let present: [FoundCause]
-  /// Those that rest on nothing but a similarity to known messages.
-  let guesses: [FoundCause]
   /// The accepted causes whose symptoms have ended.
   let past: [FoundCause]
   /// The causes with evidence that a finding excludes.
@@ -34,11 +32,7 @@ struct MatchedCauses {
         current.append(cause)
       }
     }
-    func isGuess(_ cause: FoundCause) -> Bool {
-      now.findings(cause.supporting).allSatisfy { $0.values["guess"] != nil }
-    }
-    let scored = CauseScorer(library: library, text: text).scores(current)
-    (present, guesses) = (scored.filter { !isGuess($0) }.withStopsLast, scored.filter(isGuess))
+    present = CauseScorer(library: library, text: text).scores(current).withStopsLast
     let earlier = PassageContext(base: base, observations: ever)
     past = CauseScorer(library: library, text: earlier).scores(ended).filter {
       $0.isAccepted && ever.findings($0.supporting).contains(where: \.isSymptom)

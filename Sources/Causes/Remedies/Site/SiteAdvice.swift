@@ -25,7 +25,6 @@ package struct SiteAdvice {
     }
     if let wording = SiteWording(at: site) {
       result.causes = result.causes.map(wording.reworded)
-      result.guesses = result.guesses.map(wording.reworded)
       result.nextCheck?.why = wording.reworded(written.nextCheck?.why ?? "")
       for (index, risk) in written.risks.enumerated() {
         result.risks[index].explanation = wording.reworded(risk.explanation)

@@ -27,9 +27,7 @@ package struct JSONRenderer: Sendable {
       "summary": .string(([assessment.summary] + report.disclosures).joined(separator: " ")),
       "services": .array(assessment.services.map { service($0, errors[$0.name] ?? []) }),
       "incidents": .array(assessment.incidents.flatMap(\.byFault).map(JSONOutages.incident)),
-      "causes": .array(
-        assessment.causes.map { cause($0, isGuess: false) }
-          + assessment.guesses.map { cause($0, isGuess: true) }),
+      "causes": .array(assessment.causes.map(cause)),
       "decisive": .array(report.decisive.map(decisive)),
       "code": .array(report.code.map(JSONWorkspace.code)),
       "work": .array(report.errors.work.map(work)),
@@ -91,7 +89,7 @@ extension JSONRenderer {
     ])
   }
 
-  private func cause(_ cause: FoundCause, isGuess: Bool) -> JSONOutput {
+  private func cause(_ cause: FoundCause) -> JSONOutput {
     .members([
       "id": .string(cause.id),
       "confidence": .string(cause.confidence.rawValue),
@@ -104,7 +102,7 @@ extension JSONRenderer {
       "places": Self.places(cause.places),
       "service": .optional(cause.service),
       "incident": .optional(cause.incident),
-      "guess": .bool(isGuess),
+      "guess": .bool(false),
       "subjects": .array(cause.subjects.map(JSONOutput.subject)),
       "first": .time(cause.first),
       "last": .time(cause.last),

@@ -32,7 +32,7 @@ extension Stack {
   ///
   /// Nil unless the message has the host and the port of a connection in the client's settings.
   private func withRefusedServer(_ finding: Finding) -> Finding? {
-    guard finding.family == "failure", finding.values["guess"] == nil,
+    guard finding.family == "failure",
       finding.id.hasSuffix(FailureClass.connectionRefused.rawValue),
       let client = (finding.subject?.name).flatMap(service(named:)),
       // The nodes of a cluster have their own causes, whose repairs keep an order.

@@ -8,9 +8,7 @@ struct ClassifiedLine: Sendable {
   /// The kind of match that gave the class, the weakest first.
   enum MatchQuality: Int, Comparable, Sendable {
     case none
-    /// The line resembles known ones.
-    case similarity
-    /// Single words suggest the class.
+    /// Single words suggest the class; they rank a line, and never give it a cause.
     case hint
     /// A known message of any program.
     case knownMessage
@@ -41,8 +39,6 @@ struct ClassifiedLine: Sendable {
   /// The rule that describes the message: its title, meaning and object.
   var knownError: Rule?
   var advice: AdvisingRule?
-  /// The most similar known message, if the class is a guess.
-  var example: String?
   /// The hosts, ports, paths and settings that it names, the most relevant first.
   var objects: [String] = []
   var isHarmless = false

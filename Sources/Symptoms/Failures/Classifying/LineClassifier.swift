@@ -4,12 +4,10 @@ import Interpretation
 import Matching
 import Redaction
 import Rules
-import YAML
 
 /// Classifies the lines of one container by the rules without an id.
 struct LineClassifier {
   let library: RuleLibrary
-  let similarity: Lazy<SimilarityClassifier>
   /// The products that the container runs.
   let products: Set<String>
   /// The images of the service, whose tags give the versions of the products.
@@ -154,34 +152,18 @@ struct LineClassifier {
       + SecretCut.text(text.suffix(Evidence.maxTextLength - front - 4))
   }
 
-  /// The chosen line with its final class, from its matches, its similarity and its objects.
+  /// The chosen line with its final class, from its matches and its objects.
   func classified(_ chosen: ClassifiedLine) -> ClassifiedLine {
     var line = completed(chosen)
-    guard line.reportsFailure, !line.isPlain || line.quality == .hint else {
-      // A last line such as "starting version 3" is shown, but has no class.
+    // A message with advice is recognised even where the reason at its end is unknown.
+    let isRecognised = line.quality == .hint ? line.advice != nil : !line.isPlain
+    guard line.reportsFailure, isRecognised else {
       (line.failureClass, line.quality) = (nil, .none)
       return line
     }
-    line = guess(line)
     if line.failureClass == .fileMissing, line.objects.contains(where: Self.isDevice) {
       line.failureClass = .deviceMissing
     }
-    return line
-  }
-
-  /// Uses the most similar known messages if the words give only a hint, or no class.
-  private func guess(_ line: ClassifiedLine) -> ClassifiedLine {
-    guard line.quality <= .hint, line.advice?.isHint != true else { return line }
-    // The name of a wrapping exception resembles messages of another class.
-    let wrapper = FoldedText(line.messageText).endOfWrappingException
-    let message = String(decoding: line.messageText.utf8.dropFirst(wrapper), as: UTF8.self)
-    guard let guess = similarity.value.guess(message, adding: line.weights),
-      guess.failureClass != line.failureClass
-    else { return line }
-    var line = line
-    line.failureClass = guess.failureClass
-    line.quality = .similarity
-    line.example = guess.example
     return line
   }
 

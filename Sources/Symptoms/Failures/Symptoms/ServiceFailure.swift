@@ -125,9 +125,9 @@ package struct ServiceFailure: Sendable {
     let hasTrace = analysis.traces.contains { $0.error.location == line.evidence.location }
     guard isFailing, !hasTrace || place.replacement != nil else { return }
     if line.quality < .knownMessage {
-      let isKept = [.settingMissing, .fileMissing].contains(line.failureClass)
-      if !isKept { line.failureClass = .settingInvalid }
-      (line.quality, line.example) = (.knownMessage, nil)
+      let lacksSetting = line.weights.first?.failureClass == .settingMissing
+      line.failureClass = lacksSetting ? .settingMissing : .settingInvalid
+      line.quality = .knownMessage
     }
     (line.isClear, line.recordLevel, status) = (true, max(line.recordLevel, .unknown), .current)
   }
@@ -164,8 +164,7 @@ package struct ServiceFailure: Sendable {
     return Finding(
       id: isCertain ? FailureID.of(known) : FailureID.hint(of: known), kind: .log,
       severity: .error, title: title(known),
-      proves: rule?.explanation ?? line.example.map { "The line resembles \"\($0)\"." }
-        ?? "",
+      proves: rule?.explanation ?? "",
       subject: subject, count: line.count, last: line.lastTime, samples: [line.evidence],
       values: values, condition: LoggedCondition(known))
   }
@@ -206,9 +205,6 @@ package struct ServiceFailure: Sendable {
     values["raises"] = line.knownError?.settingToRaise.map { [$0] }
     if advice?.isHint != true { values["wanted-mode"] = line.knownError?.mode.map { [$0] } }
     if analysis.hasEnded { values["ended"] = ["yes"] }
-    // A distinctive message is recognised even where the reason at its end is unknown.
-    if line.quality < .knownMessage, line.advice?.isHint != true { values["guess"] = ["yes"] }
-    values["example"] = line.example.map { [$0] }
     values["path"] = objects.filter { $0.hasPrefix("/") }
     values["setting"] = objects.filter { name in
       name.hasPrefix("--")

@@ -66,15 +66,6 @@ struct DiagnosticianTests {
     try cause("x", "evidence: [{finding: f, expected: true}]")
   }
 
-  @Test(arguments: [true, false])
-  func aGuessIsNoCause(isGuess: Bool) throws {
-    var finding = Self.finding("f")
-    if isGuess { finding.values["guess"] = ["yes"] }
-    let result = Self.assess([try Self.weak()], [finding], health: Self.health(["a": 1]))
-    #expect(result.causes.map(\.id) == (isGuess ? [] : ["x"]))
-    #expect(result.guesses.map(\.id) == (isGuess ? ["x"] : []))
-  }
-
   @Test func aFaultWhoseCauseIsOnlyPossibleIsNotNamedAsIfItWereSure() throws {
     let result = Self.assess([try Self.weak()], [Self.finding("f")], health: Self.health(["a": 1]))
     #expect(result.verdict == .faulty)

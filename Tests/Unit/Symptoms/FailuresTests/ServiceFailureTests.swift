@@ -31,6 +31,13 @@ struct ServiceFailureTests {
     #expect(log.findings.contains("failure/file-missing") == counts)
   }
 
+  @Test(arguments: ["error: the drawer is not writable", "error: permission to open was denied"])
+  func aFewWordsGiveALineNoClass(message: String) throws {
+    let log = AnalysedLog([message])
+    #expect(try #require(log.decisive).failureClass == nil)
+    #expect(log.findings.allSatisfy { id in id == "failure/unexplained" })
+  }
+
   @Test func knownNoiseIsNoFailure() {
     #expect(AnalysedLog(["error while sweeping the floor"]).decisive == nil)
   }

@@ -7,8 +7,7 @@ import Testing
 /// An incident needs a symptom, and a cause needs a link to it.
 struct CauseLinkTests {
   private static func causes(_ report: [String: Any]) -> [String] {
-    (report["causes"] as? [[String: Any]] ?? []).filter { $0["guess"] as? Bool != true }
-      .compactMap { $0["id"] as? String }
+    (report["causes"] as? [[String: Any]] ?? []).compactMap { $0["id"] as? String }
   }
 
   @Test(arguments: [true, false]) func aFinishedJobSharesNoVolume(isJob: Bool) throws {

@@ -63,8 +63,7 @@ struct IncidentTests {
     stack.add("api", exit: 1)
     stack.log("api", at: 1, "ERROR order 17 has no tariff; refusing to ship")
     let causes = try stack.json()["causes"] as? [[String: Any]] ?? []
-    #expect(
-      causes.allSatisfy { $0["guess"] as? Bool == true || $0["class"] as? String == "program-bug" })
+    #expect(causes.allSatisfy { $0["class"] as? String == "program-bug" })
     #expect(try !stack.report().contains("[failure/"))
   }
 
