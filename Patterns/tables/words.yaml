@@ -253,10 +253,6 @@
   words: [user, username, login, account, role, owner, tenant, host, hostname, server, database, db, schema, table,
     column, collection, index, bucket, queue, topic, key, token, password, secret, name, named, file, folder, directory,
     project, domain, email, client, as]
-- name: steps/common-names
-  words: [nonetype, none, "null", undefined, "true", "false", error, message, string, object, list, dict, type, code, status,
-    detail, value, data, length, javascript, typescript, postgresql, mysql, mariadb, mongodb, rabbitmq, clickhouse, openai,
-    reader, websocket, github, graphql, utf-8, init, start]
 
 # Fault.Quote: a line with these words adds nothing to the quoted error
 - name: quotes/parts-of-a-trace

@@ -19,8 +19,8 @@ struct GeneralStep {
     let instruction = report.instruction(for: fault)
     let exact =
       retry(of: fault) ?? instruction.map(Self.step) ?? issueSearch(for: fault) ?? place(of: fault)
-    guard fault.check == nil || exact != nil else { return }
-    fault.step = exact ?? projectSearch(for: fault) ?? workSearch(for: fault)
+    guard let exact else { return }
+    fault.step = exact
     // A check of a merely possible cause says less than a step that this very error leads to.
     if fault.cause == nil { fault.check = nil }
     if let code = fault.code, fault.step == place(of: fault) {
@@ -92,47 +92,8 @@ struct GeneralStep {
       let role = isOfBuild ? "which the error names" : "where the application ran into the error"
       return Self.next("Start at \(line), \(role).")
     }
-    let position = Self.words(of: fault)?.position
-    return position.map { place in Self.next("Start at \(place), which the error names.") }
-  }
-
-  private func projectSearch(for fault: Fault) -> Answer.Remark? {
-    // The line of a failed request has only addresses.
-    guard failedResponses(of: fault) == nil, let objects = fault.quotes.first?.objects else {
-      return nil
-    }
-    let name = Self.words(of: fault)?.name(
-      preferring: objects, without: report.assessment.services.map(\.name))
-    return name.flatMap { name in Self.search("Find where your project uses that name:", name) }
-  }
-
-  /// Looks for the last fixed part of the route or job that fails.
-  private func workSearch(for fault: Fault) -> Answer.Remark? {
-    guard let work = (fault.errors.first ?? failedResponses(of: fault))?.work.first else {
-      return nil
-    }
-    let isRoute = work.contains("/")
-    let parts = work.split(separator: isRoute ? "/" : ".").dropFirst(isRoute ? 1 : 0)
-    return parts.map(String.init).last(where: MessageWords.isSearchable).flatMap { part in
-      Self.search("Find the code of that \(isRoute ? "route" : "job"):", part)
-    }
-  }
-
-  /// The failed requests of a fault whose log has no error for them.
-  private func failedResponses(of fault: Fault) -> ErrorList.Entry? {
-    guard fault.errors.isEmpty else { return nil }
-    return report.errors.entries.first { entry in
-      entry.service == fault.root && entry.responseStatus != nil && entry.status == .current
-    }
-  }
-
-  private static func search(_ text: String, _ name: String) -> Answer.Remark? {
-    ShellWord.line(["git", "grep", "-n", name]).map { command in next(text, command) }
-  }
-
-  private static func words(of fault: Fault) -> MessageWords? {
-    fault.quotes.first.map { quote in
-      MessageWords(quote.group?.error ?? LoggedError(message: quote.evidence.text))
-    }
+    guard let quote = fault.quotes.first else { return nil }
+    let words = MessageWords(quote.group?.error ?? LoggedError(message: quote.evidence.text))
+    return words.position.map { place in Self.next("Start at \(place), which the error names.") }
   }
 }

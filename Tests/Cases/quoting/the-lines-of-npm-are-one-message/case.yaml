@@ -12,5 +12,3 @@
 - run: logtriage ./silent.log --width 200
   first-line:
     has: npm reports that a script has failed, but not why
-  output:
-    lacks: git grep
