@@ -10,13 +10,21 @@ package struct PlaceSearch {
     let term: Term
     let hit: Hit
     let weight: Int
+
+    /// Whether the error is about it, and does not merely share a word with its line.
+    func isSubject(of complaint: Complaint) -> Bool {
+      let namesSetting = hit.isKey && (term.isQuoted || term.isCompound)
+      let namesFile = complaint.isOfFiles && term.text.contains(where: "./".contains)
+      return term.blame != nil || namesSetting || namesFile || complaint.isOfAddress
+        || hit.isInSecret
+    }
   }
 
   let service: String
   let settings: SearchedSettings
   let index: WordIndex
 
-  private static let sharedWordNote = "this also appears in the error or its stack trace"
+  private static let subjectNote = "the error is about this"
   private static let maxPlaces = 2
   /// A blamed word reaches it alone; any other needs both quotes and a form, or a second word.
   private static let minWeight = 3
@@ -90,7 +98,9 @@ package struct PlaceSearch {
     let found = all.distinct(by: \.text).filter { $0.weight > 0 || complaint.isOfAddress }
       .flatMap { matches(of: $0, owner, complaint) }
     let lines = Dictionary(grouping: found, by: \.hit.line.location).values.compactMap { matches in
-      let best = matches.filter { match in wanted.contains { $0.text == match.term.text } }
+      let best = matches.filter { match in
+        match.isSubject(of: complaint) && wanted.contains { $0.text == match.term.text }
+      }
         .max { ($0.weight, $0.term.isQuoted ? 1 : 0) < ($1.weight, $1.term.isQuoted ? 1 : 0) }
       let weights = matches.distinct(by: \.hit.bytes.lowerBound).map(\.weight)
       return best.map { (match: $0, weight: weights.reduce(0, +)) }
@@ -104,7 +114,7 @@ package struct PlaceSearch {
     }
     if best.count == 1 { return places(of: best[0], all, complaint) }
     guard best.count == Self.maxPlaces, top > Self.minWeight else { return [] }
-    return best.map { $0.hit.line.place($0.hit.text, Self.sharedWordNote) }
+    return best.map { $0.hit.line.place($0.hit.text, Self.subjectNote) }
   }
 
   /// The one value of another service that the error quotes, as a server quotes its clients.
@@ -116,7 +126,7 @@ package struct PlaceSearch {
       guard hits.count == 1, let hit = hits.first, hit.line.owner != .service,
         hit.text == term.text, !hit.isKey, !hit.isInSecret, !hit.line.isOfAccounts
       else { continue }
-      let place = hit.line.place(hit.text, Self.sharedWordNote)
+      let place = hit.line.place(hit.text, Self.subjectNote)
       let found = respelled(place, hit, offered: [])
       // A refused user may be right, and only its password wrong.
       if term.blame != nil { return [found] }
@@ -188,7 +198,7 @@ package struct PlaceSearch {
       && (!match.term.text.contains("://") || hit.text.contains("://"))
       // A program that rejects a file has accepted the folder in which it found it.
       && !(match.term.isPath && match.term.text.contains(hit.text + "/"))
-    let note = isRejected ? "\(service) rejects this" : Self.sharedWordNote
+    let note = isRejected ? "\(service) rejects this" : Self.subjectNote
     let place = hit.line.place(hit.text, note, isWrong: isRejected)
     if isRejected, let split = splitArgument(at: hit) { return [split] }
     let definitions = settings.variables.filter { hit.isKey && $0.use.location == place.location }

@@ -312,7 +312,7 @@ extension Lead {
     case .namedFile: "the log names this file"
     case .namedClass: "the log names this class"
     case .route: "line \(line ?? 1) declares the route"
-    case .words: "line \(line ?? 1) has words of the error"
+    case .words, .dependency: "line \(line ?? 1) has words of the error"
     case .definition: "line \(line ?? 1) defines \(word)"
     }
   }

@@ -95,10 +95,10 @@ extension TriageReport {
 
 extension ErrorLeads {
   fileprivate var bestPlaces: [Lead] {
-    positions.prefix(1) + byWords.prefix(3) + [handler].compactMap(\.self)
+    positions.prefix(1) + byWords.filter { lead in lead.kind == .dependency } + [handler].compactMap(\.self)
   }
 
-  /// An inner frame, the caller that has handed the error's word to a helper, or the definition that the error names.
+  /// An inner frame, or the caller that has handed the error's word to a helper.
   fileprivate func placesBesideFrame(in sources: ProjectSources) -> [Lead] {
     func code(_ lead: Lead) -> String { sources.line(lead.line ?? 0, of: lead.file) ?? "" }
     let own = positions.first.map(code) ?? ""
@@ -118,7 +118,6 @@ extension ErrorLeads {
       lead.kind == .movedPosition || !SourcePolicy.isCode(lead.file)
     }
     return inner + callers
-      + byWords.prefix(3).filter { lead in lead.kind == .definition }
   }
 }
 
@@ -151,11 +150,10 @@ extension ErrorSearch {
     else { return nil }
     let note =
       switch lead.kind {
-      case .position, .namedFile, .namedClass, .launcher: "the error names this line"
       case .movedPosition: "the trace quotes this line"
       case .route: "the failing route is declared here"
-      case .words: "the error message contains this text"
-      case .definition: "the error names what is defined here"
+      case .dependency: "the error names this dependency"
+      default: "the error names this line"
       }
     let marked = lead.word.isEmpty ? line.text.trimmingBlanks : lead.word
     return Place(

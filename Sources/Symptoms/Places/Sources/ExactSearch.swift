@@ -47,22 +47,22 @@ package struct ExactSearch {
       Self.phrases(in: message, minWords: file == nil ? 3 : 2)
     }
     let imports = messages.compactMap(Self.missingImport).distinct().compactMap { name in
-      statement(with: name, markedBy: Self.importing, in: file)
+      statement(with: name, markedBy: Self.importing, in: file)?.lead(.dependency, name)
     }
     return imports
       + phrases.distinct().compactMap { phrase in
-        statement(with: phrase, markedBy: Self.writing, in: file)
+        statement(with: phrase, markedBy: Self.writing, in: file)?.lead(.words, phrase)
       }
   }
 
-  private func statement(with text: String, markedBy marks: [String], in file: String?) -> Lead? {
+  private func statement(with text: String, markedBy marks: [String], in file: String?) -> Line? {
     let found = lines(with: text).filter { line in
       guard line.file == file ?? line.file, !line.text.hasPrefix("if ") else { return false }
       // A long call has its text in its second line.
       let statement = (sources.line(line.number - 1, of: line.file) ?? "") + line.text
       return marks.contains(where: statement.lowercased().containsBytes)
     }
-    return found.count == 1 ? found[0].lead(.words, text) : nil
+    return found.count == 1 ? found[0] : nil
   }
 
   private static func missingImport(in message: String) -> String? {
@@ -154,6 +154,7 @@ package struct ExactSearch {
         return nil
       }
       let keyword = before.split(whereSeparator: " \t\"`".contains).last?.lowercased() ?? ""
+      if name.contains("==") { return line.lead(.dependency, name) }
       return line.lead(defining.contains(keyword) ? .definition : .words, name)
     }
   }

@@ -16,6 +16,8 @@ package struct Lead: Equatable {
     case words
     /// The line defines something that the error names.
     case definition
+    /// The line imports the file that the error misses, or pins the version that it names.
+    case dependency
     /// The line declares the route that has failed.
     case route
   }
@@ -29,9 +31,9 @@ package struct Lead: Equatable {
   /// Whether hardly another place could be meant, in this project or in any other.
   package var isDistinct: Bool = false
 
-  /// The same line, as one that has a text of the error.
+  /// The same line, with a text of the error marked in it.
   package func marking(_ text: String) -> Lead {
-    Lead(kind: .words, file: file, line: line, word: text)
+    Lead(kind: kind, file: file, line: line, word: text)
   }
 
   private static let launchers = BuiltInPatterns.sourceWords("launchers")

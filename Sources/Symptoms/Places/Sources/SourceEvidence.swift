@@ -2,7 +2,7 @@ import Basics
 
 /// The exact evidence that a project's sources have for an error.
 ///
-/// It gives the lines that a report marks, and decides whether a log belongs to these sources.
+/// It gives the lines that a briefing quotes, and decides whether a log belongs to these sources.
 package struct SourceEvidence {
   /// The frames, files and classes that the log names, in its order.
   package let named: [Lead]

@@ -130,6 +130,11 @@ struct PlaceWordTests {
     #expect(places(error, in: text).isEmpty)
   }
 
+  @Test(arguments: [("pool_size: 3", true), ("label: pool_size", false)])
+  func aWordWithoutBlameMarksOnlyTheSettingOfThatName(line: String, isMarked: Bool) {
+    #expect(places("gave up while reading 'pool_size'", in: line).isEmpty != isMarked)
+  }
+
   @Test func theRejectedPartOfAnAddressIsMarked() {
     let error = "Post \"htp://pager:9093/api\": unsupported protocol scheme \"htp\""
     #expect(places(error, in: "target: pager:9093\nscheme: htp").map(\.line) == [2])

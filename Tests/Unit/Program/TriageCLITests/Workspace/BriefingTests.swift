@@ -75,15 +75,21 @@ struct BriefingTests {
     #expect(text.contains("openShop()") && !text.contains("check style"), "\(text)")
   }
 
-  @Test(arguments: [(1, true), (3, false)])
-  func aRareWordIsThePlaceAndALauncherIsNot(uses: Int, isMarked: Bool) throws {
+  @Test func neitherASharedWordNorALauncherIsThePlace() throws {
     try project.save("api/org/shop/App.java", "SpringApplication.run(App.class);\n")
-    try project.save("api/routes.yml", String(repeating: "- WeekdayOnly\n", count: uses))
+    try project.save("api/routes.yml", "- WeekdayOnly\n")
     let text = try report(
       "java.lang.IllegalStateException: Unable to find a filter with name WeekdayOnly\n\tat org.shop.App.main(App.java:1)"
     )
     #expect(
-      text.contains("api/routes.yml:1") == isMarked && !text.contains("App.java:1"), "\(text)")
+      !text.contains("api/routes.yml:1") && !text.contains("App.java:1"), "\(text)")
+  }
+
+  @Test(arguments: [("require('./prices')", true), ("show('./prices')", false)])
+  func theImportOfAMissingFileIsThePlace(code: String, isMarked: Bool) throws {
+    try project.save("api/boot.js", code + "\n")
+    let text = try report("api-1  | Error: Cannot find module './prices'")
+    #expect(text.contains("api/boot.js:1") == isMarked, "\(text)")
   }
 
   @Test func theSourcesAreUsedUnderAnotherNameOfTheService() throws {
@@ -123,8 +129,8 @@ struct BriefingTests {
       "org.shop.BeanException: no bean 'ticketFilter'", "\tat java.lang.Thread.run(Thread.java:1)",
       "Caused by: org.shop.SchemaException: wrong type in [cart_items]",
     ]
-    let text = try report(lines.map { line in "api-1  | " + line }.joined(separator: "\n"))
-    #expect(text.contains("schema.sql:1") && !text.contains("Gate.java"), "\(text)")
+    let text = try prompt(lines.map { line in "api-1  | " + line }.joined(separator: "\n"))
+    #expect(text.contains("defines cart_items") && !text.contains("words of the error"), "\(text)")
   }
 
   @Test(arguments: [("ApplicationFilterChain.doFilter", false), ("Parser.parse", true)])
