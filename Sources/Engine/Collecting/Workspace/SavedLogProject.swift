@@ -122,11 +122,12 @@ package struct SavedLogProject {
     guard isProjectFolder || folder.exists(".git") else { return nil }
     var stack = CollectedStack(name: folder.path, members: [], problems: [])
     stack.project = local
-    stack.project?.doubt = Self.doubt(about: inputs, in: project)
+    stack.project?.isInDoubt = true
+    stack.project?.contradiction = Self.contradiction(in: inputs, to: project)
     return stack
   }
 
-  private static func doubt(about inputs: [LogFit.Input], in project: ComposeProject?) -> String {
+  private static func contradiction(in inputs: [LogFit.Input], to project: ComposeProject?) -> String? {
     if inputs.contains(where: { input in input.file.failedBuild != nil }) {
       return project?.hasOuterBuild == true
         ? "its build context is outside of this folder; run logtriage in the build context"
@@ -137,7 +138,7 @@ package struct SavedLogProject {
       ContainerServices.service(of: prefix, in: project) == nil
     }
     return unknown.isEmpty
-      ? "nothing in the log refers to its services or its code"
+      ? nil
       : "it has no service \(unknown.map(ContainerName.service).distinct().listed(max: 2))"
   }
 

@@ -11,7 +11,7 @@ package enum EvidenceSource: Sendable {
 
   /// Whether it is only a folder that may be the project of the other sources.
   package var isDoubtful: Bool {
-    if case .collected(let stack) = self { stack.project?.doubt != nil } else { false }
+    if case .collected(let stack) = self { stack.project?.isInDoubt == true } else { false }
   }
 
   var isPath: Bool { if case .path = self { true } else { false } }

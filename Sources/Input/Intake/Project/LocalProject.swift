@@ -7,8 +7,10 @@ package import ComposeFile
 package struct LocalProject: Sendable {
   /// The absolute path without links.
   package let folder: String
-  /// Why no service is known to have written the logs; the error may still fit the sources.
-  package var doubt: String?
+  /// Whether no service is known to have written the logs; the error may still fit the sources.
+  package var isInDoubt: Bool = false
+  /// The fact of the logs that does not fit the project, if there is one.
+  package var contradiction: String?
   /// A folder above, where the builds take their sources from outside of the project's folder.
   package var sourceRoot: String?
   /// The compose project where the evidence lacks it; with a source root, its paths begin there.

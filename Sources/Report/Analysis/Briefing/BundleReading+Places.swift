@@ -9,18 +9,19 @@ extension BundleReading {
   /// Decides whether a doubtful project is that of the logs, and marks the best place in its sources.
   mutating func searchProject() {
     let report = outcome.report
-    let doubt = intake.project?.doubt
-    project = doubt == nil ? intake.project : nil
-    guard hasProjectFiles || doubt != nil,
-      doubt == nil ? report.assessment.isBroken || !report.decisive.isEmpty : report.hasErrors
+    let isInDoubt = intake.project?.isInDoubt == true
+    project = isInDoubt ? nil : intake.project
+    let hasDecisiveLine = report.assessment.isBroken || !report.decisive.isEmpty
+    guard isInDoubt ? report.hasErrors : hasProjectFiles && hasDecisiveLine
     else { return }
     let search = ErrorSearch(self, in: intake.project)
     defer { searchedProject = search.listedProject }
-    if let doubt, let name = intake.project?.folder.lastPathPart {
+    if isInDoubt, let name = intake.project?.folder.lastPathPart {
       guard search.showsProject else {
-        let note = "The files of the project in the folder \(name)/ were not used: \(doubt)."
-        unusedProjectNote = note
-        return outcome.report.notes.append(note)
+        unusedProjectNote = intake.project?.contradiction.map { reason in
+          "The files of the project in the folder \(name)/ were not used: \(reason)."
+        }
+        return outcome.report.notes += [unusedProjectNote].compactMap(\.self)
       }
       project = intake.project
       outcome.report.notes.append(

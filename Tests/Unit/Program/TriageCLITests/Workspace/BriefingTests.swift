@@ -119,7 +119,7 @@ struct BriefingTests {
     try project.save(
       "compose.yaml", "services:\n  api:\n    image: a\n    environment: {SITE: shop.example.org}\n"
     )
-    #expect(try report("FATAL \"\(value)\" is not a valid URL").contains("were not used") != isTied)
+    #expect(try report("FATAL \"\(value)\" is not a valid URL").contains("Used the files") == isTied)
   }
 
   @Test func theRootCauseIsLookedUpAndNotTheErrorAroundIt() throws {
