@@ -414,6 +414,10 @@
     postgres/connection-lost, python/celery-broker, python/traceback, redis/connection-lost]
 
 # AdvisingRule
+- name: rules/language-errors
+  words: [attributeerror, filenotfounderror, importerror, keyerror, nameerror, oserror, permissionerror, referenceerror,
+    syntaxerror, typeerror, valueerror, no module named, cannot find module, java.io., java.lang., java.net., java.nio.,
+    "eacces:", "eaddrinuse:", "enoent:", "[errno "]
 - name: rules/common-words
   words: [a, access, address, after, already, an, and, apply, applying, at, attempts, be, been, bind, by,
     can, cannot, cert, certificate, check, checking, config, configuration, configured, connect,

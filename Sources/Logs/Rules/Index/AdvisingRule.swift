@@ -27,6 +27,8 @@ package struct AdvisingRule: Sendable {
 
   /// A message that has only these words points to no product.
   private static let commonWords: Set<String> = Set(BuiltInPatterns.words("rules/common-words"))
+  /// A message with one of these comes from the language or the system, whichever program runs.
+  private static let languageWords: [String] = BuiltInPatterns.words("rules/language-errors")
   /// The letters beyond the words of any program by which a message points to one product.
   private static let minOwnLetters = 10
   /// A message of this length needs only one such word.
@@ -83,7 +85,7 @@ package struct AdvisingRule: Sendable {
     case .program(let products) where products.contains(product): weight = Weight.ownProduct
     case .program(let products):
       // The advice for another product than the one that runs does harm.
-      guard products.isEmpty, Self.isDistinctive(hit, among: hits) else { return nil }
+      guard products.isEmpty, !Self.isOfLanguage(hit), Self.isDistinctive(hit, among: hits) else { return nil }
       weight = Self.isSigned(line, by: product) ? Weight.anyProgram : Weight.hint
     }
     rule = hit.rule.filled(with: hit.match.values)
@@ -140,6 +142,12 @@ package struct AdvisingRule: Sendable {
       let lead = isFixForAll ? minLeadOverFix : isLongMessage ? wordLetters : minOwnLetters
       return letters - rival.template.letterCount >= lead
     }
+  }
+
+  /// Whether it is an error of the language itself, in which nothing names the product.
+  private static func isOfLanguage(_ hit: RuleIndex.MessageHit) -> Bool {
+    let text = hit.template.text.lowercased()
+    return languageWords.contains(where: text.containsBytes) && !text.contains(hit.rule.product)
   }
 
   private static func hasOwnWord(_ template: Template) -> Bool {

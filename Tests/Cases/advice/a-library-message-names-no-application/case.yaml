@@ -7,3 +7,7 @@
   output:
     has: ALTER USER
     lacks: [bookstack, 'hint:']
+- run: logtriage ./value.log
+  output:
+    has: Invalid decryption key
+    lacks: [Superset, 'hint:']
