@@ -23,7 +23,7 @@ struct VerdictTable {
   private var firstRow: Decision {
     let accepted = diagnosis.causes.filter(\.isAccepted)
     if !accepted.isEmpty {
-      let titles = accepted.prefix(2).map(\.title).joined(separator: ". Also: ")
+      let titles = accepted.prefix(2).map(\.statement).joined(separator: ". Also: ")
       return (isOnlyWaiting ? .unknown : .faulty, titles + ".", isFaultSeen: true)
     }
     if has(.failing) || has(.blocked) && !has(.recovering) || has(.stopped) && !base.isStopExpected

@@ -21,8 +21,7 @@ extension ReportPage {
   /// The headline, without the name of a node that is only one of all.
   func headline(of fault: Fault) -> String {
     guard let cause = fault.cause, nodesSharing(fault) != nil else { return fault.headline }
-    return cause.confidence == .confirmed
-      ? cause.title : "Probably \(Prose.continuing(cause.title))"
+    return cause.statement
   }
 
   /// The facts, without the one that calls the other nodes victims of the first.

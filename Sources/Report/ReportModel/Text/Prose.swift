@@ -1,19 +1,10 @@
+import Diagnosis
 import Findings
 
 /// Text helpers that fit titles and explanations into other sentences.
 package enum Prose {
-  /// Words that begin titles and are no names, so that they lose their capital inside a sentence.
-  private static let commonWords: Set<Substring> = [
-    "A", "An", "The", "This", "It", "Its", "Two", "No", "Nothing", "More", "Some", "Several",
-    "One", "Each", "All", "Too", "Client", "Containers", "Services", "Network", "Files", "Data",
-    "Replicas", "Separate", "Memory", "Disk", "Async", "Requests", "Permission", "Another",
-  ]
-
   /// Returns a title as the continuation of a sentence: `the password for PostgreSQL is wrong`.
-  package static func continuing(_ title: String) -> String {
-    guard commonWords.contains(title.prefix { $0 != " " }) else { return title }
-    return title.prefix(1).lowercased() + title.dropFirst()
-  }
+  package static func continuing(_ title: String) -> String { title.continuingSentence }
 
   /// Prepends the names that a title lacks.
   package static func naming(_ names: [String], in title: String) -> String {

@@ -38,6 +38,13 @@ struct AdviceTests {
     #expect(Self.assessment(diagnosis).causes.map(\.service) == ["app"])
   }
 
+  @Test(arguments: [(Confidence.confirmed, "It is broken."), (.likely, "Probably it is broken.")])
+  func theSummarySaysWhetherACauseIsConfirmed(confidence: Confidence, summary: String) {
+    var diagnosis = Self.diagnosis(changing: nil)
+    diagnosis.entries[0].score.confidence = confidence
+    #expect(Assessment(diagnosis).summary == summary)
+  }
+
   @Test func aCaveatEndsTheSummary() {
     var diagnosis = Self.diagnosis(changing: nil)
     #expect(Assessment(diagnosis).summary == "It is broken.")
