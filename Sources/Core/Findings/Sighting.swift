@@ -58,8 +58,11 @@ package struct Sighting: Equatable, Sendable, Codable {
     (fact ?? loggedCause)?.id ?? (isChangeBlamed == true ? "compose/changed" : nil)
   }
 
-  /// Whether a line states the same error, whatever its numbers and its header.
+  /// Whether a line is of the same error group.
+  ///
+  /// A message of the engine, or a line that an earlier release stored, has only its letters.
   package func hasError(of other: Evidence?) -> Bool {
+    if let own = line?.errorKey, let other = other?.errorKey { return own == other }
     guard let own = line?.text.filter(\.isLetter), let other = other?.text.filter(\.isLetter)
     else { return line == nil && other == nil }
     return own.contains(other) || other.contains(own)

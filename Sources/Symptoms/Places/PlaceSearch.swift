@@ -101,7 +101,7 @@ package struct PlaceSearch {
       let best = matches.filter { match in
         match.isSubject(of: complaint) && wanted.contains { $0.text == match.term.text }
       }
-        .max { ($0.weight, $0.term.isQuoted ? 1 : 0) < ($1.weight, $1.term.isQuoted ? 1 : 0) }
+      .max { ($0.weight, $0.term.isQuoted ? 1 : 0) < ($1.weight, $1.term.isQuoted ? 1 : 0) }
       let weights = matches.distinct(by: \.hit.bytes.lowerBound).map(\.weight)
       return best.map { (match: $0, weight: weights.reduce(0, +)) }
     }

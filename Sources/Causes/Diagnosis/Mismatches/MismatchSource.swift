@@ -224,7 +224,8 @@ struct MismatchSource {
     let namesException = line.evidence.text.split(separator: " ").prefix(8).contains { word in
       ["Error:", "Exception:"].contains { word.hasSuffix($0) && word != $0 }
     }
-    return line.failureClass != nil || namesException && mismatch.mention(in: line.evidence.text) != .this
+    return line.failureClass != nil
+      || namesException && mismatch.mention(in: line.evidence.text) != .this
   }
 
   private func lines(of causes: [FoundCause]) -> [Finding] {

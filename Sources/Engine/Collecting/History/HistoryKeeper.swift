@@ -6,7 +6,6 @@ package import Findings
 import Health
 package import Intake
 import Redaction
-import Rendering
 import ReportModel
 
 /// Keeps the evidence that reports see on running containers, and gives it to later reports.

@@ -127,7 +127,9 @@ package struct SavedLogProject {
     return stack
   }
 
-  private static func contradiction(in inputs: [LogFit.Input], to project: ComposeProject?) -> String? {
+  private static func contradiction(in inputs: [LogFit.Input], to project: ComposeProject?)
+    -> String?
+  {
     if inputs.contains(where: { input in input.file.failedBuild != nil }) {
       return project?.hasOuterBuild == true
         ? "its build context is outside of this folder; run logtriage in the build context"

@@ -85,7 +85,9 @@ package struct AdvisingRule: Sendable {
     case .program(let products) where products.contains(product): weight = Weight.ownProduct
     case .program(let products):
       // The advice for another product than the one that runs does harm.
-      guard products.isEmpty, !Self.isOfLanguage(hit), Self.isDistinctive(hit, among: hits) else { return nil }
+      guard products.isEmpty, !Self.isOfLanguage(hit), Self.isDistinctive(hit, among: hits) else {
+        return nil
+      }
       weight = Self.isSigned(line, by: product) ? Weight.anyProgram : Weight.hint
     }
     rule = hit.rule.filled(with: hit.match.values)

@@ -35,6 +35,7 @@ enum AnswerChoice {
     let isSummary = faults.first?.headline ?? assessment.sentence == assessment.sentence
     answer.faults = faults.map(log.named)
     answer.headline = answer.faults.first?.headline ?? log.named(in: assessment.sentence)
+    answer.story = StoryChoice(report: report, faults: answer.faults).story
     answer.otherErrors = OtherErrors(report, faults).entries
     let filter = [report.selection?.sentence].compactMap(\.self)
     let caveats = report.disclosures + (isSummary ? [] : assessment.caveats) + report.notes

@@ -96,7 +96,8 @@ extension TriageReport {
 
 extension ErrorLeads {
   fileprivate var bestPlaces: [Lead] {
-    positions.prefix(1) + byWords.filter { lead in lead.kind == .dependency } + [handler].compactMap(\.self)
+    positions.prefix(1) + byWords.filter { lead in lead.kind == .dependency }
+      + [handler].compactMap(\.self)
   }
 
   /// An inner frame, or the caller that has handed the error's word to a helper.

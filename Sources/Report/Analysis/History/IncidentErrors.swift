@@ -2,18 +2,18 @@ import Findings
 import ReportModel
 
 /// Divides the errors of a report among its incidents; each occurrence is counted in one place.
-struct IncidentErrors {
-  /// The errors of each incident with their counts in its period, the decisive one first.
-  private(set) var byIncident: [[ErrorList.Entry]]
-  /// The errors of no incident, and what is left of the others.
-  private(set) var background: [ErrorList.Entry] = []
-
-  init(_ list: ErrorList, _ story: Story) {
-    let incidents = story.incidents
-    byIncident = incidents.map { _ in [] }
-    for entry in list.entries {
+enum IncidentErrors {
+  static func story(of events: [Story.Event], dividing entries: [ErrorList.Entry]) -> Story {
+    var (told, background) = (events, [ErrorList.Entry]())
+    // An incident goes before an interruption that fits equally well.
+    let order = events.indices.sorted { left, right in
+      events[left].kind != .interruption && events[right].kind == .interruption
+    }
+    let candidates = order.map { index in events[index] }
+    let incidents = candidates.filter { event in event.kind != .interruption }
+    for entry in entries {
       // The errors of a deployment are not those of the fault beside it.
-      let shares = Self.shares(of: entry, in: incidents + story.interruptions).filter { index, _ in
+      let shares = Self.shares(of: entry, in: candidates).filter { index, _ in
         incidents.indices.contains(index)
       }
       let count = shares.values.map(\.count).reduce(0, +)
@@ -28,21 +28,21 @@ struct IncidentErrors {
         var share = entry
         share.extent = extent
         if share.status == .startup { share.status = .other }
-        byIncident[index].append(share)
+        told[order[index]].errors.append(share)
       }
       guard count < entry.extent.count else { continue }
       var rest = entry
       rest.extent.count -= count
       let outside = entry.bursts.filter { burst in
-        Self.incident(of: burst, of: entry, in: incidents + story.interruptions) ?? .max
-          >= incidents.count
+        Self.incident(of: burst, of: entry, in: candidates) ?? .max >= incidents.count
       }
       rest.extent.last = outside.last?.last ?? rest.extent.last
       background.append(rest)
     }
-    for (index, event) in incidents.enumerated() {
-      byIncident[index].sort { Self.rank(of: $0, in: event) > Self.rank(of: $1, in: event) }
+    for (index, event) in events.enumerated() {
+      told[index].errors.sort { rank(of: $0, in: event) > rank(of: $1, in: event) }
     }
+    return Story(events: told, background: background)
   }
 
   /// The decisive error, the root's other errors, and then the most frequent ones.

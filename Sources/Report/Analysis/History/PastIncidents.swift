@@ -115,7 +115,7 @@ struct PastIncidents {
 }
 
 extension Incident {
-  fileprivate static let crashID = "container/crashes"
+  static let crashID: String = "container/crashes"
 
   /// A fault that left nothing in the logs, such as a frozen process or a split cluster.
   fileprivate init?(onlyShownBy sighting: Sighting) {

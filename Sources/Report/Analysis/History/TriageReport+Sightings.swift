@@ -11,7 +11,7 @@ extension TriageReport {
     at now: Timestamp, keep: (FoundCause, _ headline: String, Incident, inout Sighting) -> Void
   ) -> [Sighting] {
     guard assessment.verdict == .faulty else { return [] }
-    return Story(self).incidents.filter { event in event.kind == .present }.map { event in
+    return answer.story.incidents.filter { event in event.kind == .present }.map { event in
       let lastError = event.group?.extent.last.time
       // The newest failures may still be too few to be a part of the period.
       let lastFailure = event.outage?.last.map { last in max(last, lastError ?? last) }

@@ -12,7 +12,7 @@ package struct HTMLRenderer: Sendable {
   /// The periods whose lines the page shows, in the order of the chart's links; they have no lines yet.
   package static func outages(of report: TriageReport) -> [OutageLines] {
     let background = Set(report.errors.entries.filter(\.isBackground).compactMap(\.id))
-    return Story(report).incidents.map { event in
+    return report.answer.story.incidents.map { event in
       var lines = OutageLines(
         title: "\(event.period)  \(event.headline)", first: event.first,
         last: event.kind == .past ? event.last ?? event.first : nil)

@@ -4,25 +4,33 @@ import JSON
 import ReportModel
 
 /// The outages and the activity of a report as JSON.
-enum JSONOutages {
-  static func incident(_ incident: Incident) -> JSONOutput {
+struct JSONOutages {
+  let story: Story
+
+  private func headline(of incident: Incident) -> JSONOutput {
+    .optional(story.events.first { event in event.incident == incident }?.headline)
+  }
+
+  func incident(_ incident: Incident) -> JSONOutput {
     .members([
+      "headline": headline(of: incident),
       "kind": .string(incident.kind.rawValue),
       "root": .string(incident.root), "affected": .strings(incident.affected),
       "since": .time(incident.since), "server": .optional(incident.server),
       "failedRequests": .optional(integer: incident.outage?.failedRequests),
-      "outage": details(of: incident),
+      "outage": Self.details(of: incident),
     ])
   }
 
-  static func recovered(_ past: Incident) -> JSONOutput {
+  func recovered(_ past: Incident) -> JSONOutput {
     .members([
+      "headline": headline(of: past),
       "id": .string(past.cause.id), "first": .time(past.since), "last": .time(past.until),
       "explanation": .string(past.cause.text), "evidence": .strings(past.cause.evidence),
       "kind": .string(past.kind.rawValue), "root": past.root.isEmpty ? .null : .string(past.root),
       "failedRequests": .optional(integer: past.outage?.failedRequests),
-      "outage": details(of: past), "ending": .optional(past.ending),
-      "remembered": remembered(of: past),
+      "outage": Self.details(of: past), "ending": .optional(past.ending),
+      "remembered": Self.remembered(of: past),
     ])
   }
 

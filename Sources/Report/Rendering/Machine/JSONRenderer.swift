@@ -19,6 +19,7 @@ package struct JSONRenderer: Sendable {
   package func render(_ report: TriageReport) -> String {
     let assessment = report.assessment
     let errors = Dictionary(grouping: report.errors.entries, by: \.service)
+    let outages = JSONOutages(story: report.answer.story)
     let object: JSONOutput = .members([
       "schema": "logtriage.report/1",
       "tool": .object(tool(report)),
@@ -26,7 +27,7 @@ package struct JSONRenderer: Sendable {
       "headline": .string(report.answer.headline),
       "summary": .string(([assessment.summary] + report.disclosures).joined(separator: " ")),
       "services": .array(assessment.services.map { service($0, errors[$0.name] ?? []) }),
-      "incidents": .array(assessment.incidents.flatMap(\.byFault).map(JSONOutages.incident)),
+      "incidents": .array(assessment.incidents.flatMap(\.byFault).map(outages.incident)),
       "causes": .array(assessment.causes.map(cause)),
       "decisive": .array(report.decisive.map(decisive)),
       "code": .array(report.code.map(JSONWorkspace.code)),
@@ -37,7 +38,7 @@ package struct JSONRenderer: Sendable {
       "changes": .array(report.changes.map(JSONWorkspace.change)),
       "ruledOut": .array(assessment.ruledOut.map(ruledOut)),
       "risks": .array(assessment.risks.map(risk)),
-      "recovered": .array(assessment.recovered.map(JSONOutages.recovered)),
+      "recovered": .array(assessment.recovered.map(outages.recovered)),
       "interruptions": .array(
         assessment.interruptions.compactMap(\.outage).map(JSONOutages.interruption)),
       "remedies": .array(assessment.remedies.map(remedy)),

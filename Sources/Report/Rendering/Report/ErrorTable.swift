@@ -23,16 +23,16 @@ package struct ErrorTable {
   }
 
   /// The work, unless the chart also counts deleted logs, and the errors of no incident.
-  func section(of errors: IncidentErrors, isWhole: Bool, isBroken: Bool) -> Section {
+  func section(of story: Story, isWhole: Bool, isBroken: Bool) -> Section {
     let totals = list.entries.allSatisfy(\.remembered.isEmpty) ? work : nil
     let facts = [totals.map { $0 + "." } ?? "", omission].filter { !$0.isEmpty }
     let isBackground =
-      !errors.byIncident.allSatisfy(\.isEmpty)
-      && errors.background.allSatisfy { entry in entry.status != .current }
+      !story.events.allSatisfy(\.errors.isEmpty)
+      && story.background.allSatisfy { entry in entry.status != .current }
     // Beside a fault, warnings that are not folded are only counted.
     var table = blocks(
-      of: errors.background, isWhole: isWhole, listsWarnings: isBackground || !isBroken)
-    if isBackground, !errors.background.isEmpty {
+      of: story.background, isWhole: isWhole, listsWarnings: isBackground || !isBroken)
+    if isBackground, !story.background.isEmpty {
       table = [.details(summary: "Errors and warnings outside the incidents", table)]
     }
     return Section(

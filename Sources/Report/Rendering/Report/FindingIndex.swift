@@ -16,7 +16,7 @@ struct FindingIndex {
     unnamed = UnnamedLog(in: report)
     let cited = report.citedFindings
     let sorted = report.groups
-      // A line that only resembles a kind of error is evidence for a cause, and no statement.
+      // A line of an uncertain class is evidence for a cause, and no statement.
       .filter { cited.contains($0.id) || !$0.id.hasPrefix("failure/perhaps/") }
       .sorted { $0.severity > $1.severity }
     all = sorted.filter { cited.contains($0.id) } + sorted.filter { !cited.contains($0.id) }
@@ -41,12 +41,12 @@ struct FindingIndex {
     return group.samples.isEmpty ? ["(\(title(group)))"] : Array(locations(group).prefix(2))
   }
 
-  /// The title, the locations, and up to two lines that differ in more than their numbers.
+  /// The title, the locations, and up to two lines, one for each error or setting.
   ///
   /// A line whose location is among the `quoted` ones stands on the page already.
   func citation(_ group: FindingGroup, quoted: inout Set<String>) -> Item {
     let lines = group.samples.filter { !$0.text.isEmpty && $0.line != nil }
-      .distinct { Prose.letters($0.text) }
+      .distinct { group.kind == .log ? $0.errorKey?.id : $0.text }
     let quotes = lines.prefix(2).filter { quoted.insert($0.location).inserted }.map {
       Item(Inline(code: $0.location), [.quote(LogExcerpt.of($0.text), of: $0)])
     }

@@ -8,7 +8,6 @@ extension ReportPage {
   private static let maxOverviewRows = 12
 
   private static let quoteWidth = 400
-  private static let maxErrorInRow = 80
 
   private var past: [Story.Event] { story.incidents.filter { event in event.kind == .past } }
 
@@ -54,7 +53,7 @@ extension ReportPage {
   }
 
   /// One row for each incident; the answer itself tells a present fault that has no past beside it.
-  func overview(_ errors: IncidentErrors) -> [Block] {
+  var overview: [Block] {
     let older = Block.paragraphs(report.olderIncidentsNote ?? "", .faint)
     guard !past.isEmpty else { return older }
     let gravest = story.incidents.enumerated().sorted { $0.element.gravity > $1.element.gravity }
@@ -66,8 +65,7 @@ extension ReportPage {
         event.kind == .present
         ? Inline("Not resolved", .bad)
         : Inline(event.incident.ending ?? "Ended without a recorded restart or edit")
-      let impact = impact(of: event, withError: errors.byIncident[index].first)
-      return [period, Inline(impact), Inline(cause(of: event)), ending]
+      return [period, Inline(impact(of: event)), Inline(event.explanation), ending]
     }
     let state =
       answer.verdict == .recovered && isTicket
@@ -83,9 +81,11 @@ extension ReportPage {
   }
 
   /// The failed work; without that, the number of errors, or else the affected services.
-  private func impact(of event: Story.Event, withError error: ErrorList.Entry?) -> String {
+  private func impact(of event: Story.Event) -> String {
     guard event.size.isEmpty else { return event.size.joined(separator: ". ") }
-    if let error, !error.isWarning, error.id != nil, event.incident.kind == .failed {
+    if let error = event.errors.first, !error.isWarning, error.id != nil,
+      event.incident.kind == .failed
+    {
       let count = (error.isPartial ? "at least " : "") + Phrase.count(error.extent.count, "error")
       return "\(UnnamedLog(in: report).label(of: error.service)) logged \(count)"
     }
@@ -93,23 +93,8 @@ extension ReportPage {
       ? "the stack" : Phrase.list(event.incident.services.sorted(), max: 4)
   }
 
-  /// One sentence; it names a change only if the error is about it, or a report blamed it.
-  private func cause(of event: Story.Event) -> String {
-    var sentence = event.headline
-    // The title of a cause does not say which variable or file is meant, but a short exception does.
-    if event.incident.cause.isTitle, let group = event.group, group.service == event.incident.root,
-      group.error.type != nil, group.error.text.count <= Self.maxErrorInRow
-    {
-      sentence += " (\(group.error.text))"
-    }
-    guard let seen = event.incident.sighting, seen.fact == nil, let change = seen.change,
-      change.matchesError == true || seen.isChangeBlamed == true, !sentence.hasSuffix(change.place)
-    else { return sentence }
-    return "\(sentence), after a change to \(change.place)"
-  }
-
   /// The chart of all services, the incidents in the order of time, and then the interruptions.
-  func incidentSection(_ errors: IncidentErrors) -> Section {
+  var incidentSection: Section {
     var quoted = quotedLocations
     var number = 0
     let items = (story.incidents + story.interruptions).compactMap { event -> Item? in
@@ -117,11 +102,11 @@ extension ReportPage {
       var link: String?
       if event.kind != .interruption {
         if event.kind == .past { blocks += evidence(of: event, quoted: &quoted) }
-        blocks += tables(of: errors.byIncident[number])
+        blocks += tables(of: event.errors)
         number += 1
         link = "lines-\(number)"
         // The answer has all there is to say of a present fault without a period and errors.
-        if event.kind == .present, event.outage == nil, errors.byIncident[number - 1].isEmpty {
+        if event.kind == .present, event.outage == nil, event.errors.isEmpty {
           return nil
         }
       }
@@ -156,14 +141,12 @@ extension ReportPage {
   /// The neighbours of an error such as its stack trace, up to a request, a repetition or noise.
   private func relatedLines(_ around: LinesAround) -> LinesAround {
     let interpreter = TextInterpreter()
-    let background = report.errors.entries.filter(\.isBackground).map(\.error.message)
-    let limits = (background + [around.marked ?? ""]).map { text in
-      ErrorWords(text.filter { !$0.isNumber })
-    }
+    let background = report.errors.entries.filter(\.isBackground).flatMap(\.keys)
+    let own = around.marked.flatMap { text in interpreter.summary(of: text).errorKey }
+    let limits = background + [own].compactMap(\.self)
     func belongsToError(_ line: LinesAround.Line) -> Bool {
-      let words = ErrorWords(line.text.filter { !$0.isNumber })
-      return interpreter.summary(of: line.text).work == nil
-        && !limits.contains { words.sharesReason(with: $0) }
+      let summary = interpreter.summary(of: line.text)
+      return summary.work == nil && !limits.contains { key in key.matches(summary.errorKey) }
     }
     var result = around
     result.before = around.before.reversed().prefix(while: belongsToError).reversed()

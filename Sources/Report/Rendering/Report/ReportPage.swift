@@ -14,28 +14,26 @@ struct ReportPage {
   var isTicket = false
   let findings: FindingIndex
   let answer: Answer
-  let story: Story
 
   var assessment: Assessment { report.assessment }
+  var story: Story { answer.story }
 
   /// The number of faults whose evidence opens the page; the others get their headline.
   private static let maxFaults = 12
 
   init(_ report: TriageReport, isWhole: Bool = true) {
     answer = report.answer
-    story = Story(report)
     self.report = report.withLiveSources
     self.isWhole = isWhole
     findings = FindingIndex(self.report)
   }
 
   var document: Document {
-    let errors = IncidentErrors(report.errors, story)
     var sections =
       fixes + [
-        nextCheck, incidentSection(errors),
+        nextCheck, incidentSection,
         ErrorTable(of: report).section(
-          of: errors, isWhole: isWhole, isBroken: assessment.isBroken),
+          of: story, isWhole: isWhole, isBroken: assessment.isBroken),
         services, readings,
         cluster, effects, risks, causes, ruledOut,
       ]
@@ -52,7 +50,7 @@ struct ReportPage {
     if isWhole { sections.append(inputs) }
     let read = isWhole ? "" : "Read: \(LookedAt(report).sentence). `--verbose` lists all; "
     return Document(
-      answers: answers(errors), sections: sections,
+      answers: answers(), sections: sections,
       footer: "\(read)\(report.redactionPhrase). \(report.provenance)")
   }
 
@@ -64,7 +62,7 @@ struct ReportPage {
 
   // MARK: The answer
 
-  private func answers(_ errors: IncidentErrors) -> [Section] {
+  private func answers() -> [Section] {
     let faults =
       answer.faults.isEmpty ? [Fault(headline: answer.headline, services: [])] : answer.faults
     let notes = (answer.caveats + report.diffNotes).map {
@@ -80,7 +78,7 @@ struct ReportPage {
         blocks.insert(contentsOf: clusterBlocks(of: fault), at: 1)
         // The dangers of all fixes follow the first lines, so that they are on the first screen.
         blocks.insert(contentsOf: dangers + notes, at: 1)
-        blocks.insert(contentsOf: overview(errors), at: answer.faults.isEmpty ? 0 : blocks.count)
+        blocks.insert(contentsOf: overview, at: answer.faults.isEmpty ? 0 : blocks.count)
         blocks.insert(report.identity.block, at: 0)
       }
       return Section(answer.verdictWord, subject: headline, style: answer.verdict.style, blocks)

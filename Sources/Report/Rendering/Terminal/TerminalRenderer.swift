@@ -64,7 +64,7 @@ package struct TerminalRenderer: Sendable {
     report.proposal?.write(on: &page, fixCommand: canApply ? fixCommand : nil)
     var hasRows = false
     if faults.isEmpty {
-      let story = TerminalStory(report)
+      let story = TerminalStory(report: report)
       story.writeOutages(on: &page)
       hasRows = story.writeActivity(on: &page)
     }

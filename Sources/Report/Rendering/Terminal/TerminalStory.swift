@@ -5,25 +5,8 @@ import ReportModel
 /// Lays out what stands below an answer without a fault: the past outages, and one row for each service.
 struct TerminalStory {
   let report: TriageReport
-  let story: Story
 
-  init(_ report: TriageReport) {
-    self.report = report
-    story = Story(report)
-  }
-
-  /// For a past failure without a line of its own, an error that its root has logged only then.
-  private func error(during event: Story.Event) -> ErrorList.Entry? {
-    guard event.kind == .past, event.line == nil, [.failed, .down].contains(event.incident.kind),
-      let start = event.first, let end = event.last
-    else { return nil }
-    return report.errors.entries.first { entry in
-      guard entry.service == event.incident.root, entry.id != nil, !entry.isWarning,
-        let first = entry.extent.first.time, let last = entry.extent.last.time
-      else { return false }
-      return min(first.seconds(since: start), end.seconds(since: last)) >= -1
-    }
-  }
+  private var story: Story { report.answer.story }
 
   /// A screen has room for so many outages.
   private static let maxEvents = 6
@@ -38,7 +21,6 @@ struct TerminalStory {
       events[left].gravity > events[right].gravity
     }
     let shown = byGravity.prefix(Self.maxEvents - 1).sorted() + [events.count - 1]
-    var quoted = shown.compactMap { index in events[index].group }
     page.blank()
     for event in shown.map({ index in events[index] }) {
       if event.period.isEmpty {
@@ -50,12 +32,8 @@ struct TerminalStory {
       for fact in event.size + event.details where !event.headline.hasPrefix(fact) {
         page.prose(fact)
       }
-      if let entry = error(during: event), !quoted.contains(entry) {
-        quoted.append(entry)
-        page.quote(DecidingWords.of(entry.error, width: 3 * (page.columns - 12)), around: nil)
-      }
       if let line = event.line, let text = event.lineText(width: 3 * (page.columns - 12)),
-        !event.isLineInHeadline, !event.headline.contains(text)
+        !event.isLineInHeadline
       {
         page.quote(
           line.service == event.incident.root ? text : "\(line.service): \(text)", around: nil)
@@ -88,13 +66,11 @@ struct TerminalStory {
   /// - Returns: Whether it wrote them.
   func writeActivity(on page: inout TerminalPage) -> Bool {
     let (rows, events) = (report.activity.rows, story.periods)
-    let notes = report.answer.remarks.map(\.text)
+    // The note on a service that works tells the line that it repeats.
+    let noted = Set(
+      report.assessment.services.filter { $0.state != .unknown && !$0.notes.isEmpty }.map(\.name))
     let hasRemark = rows.contains { row in
-      row.hasRemark
-        && !notes.contains { note in
-          row.line.map(ErrorWords.init)?.sharesReason(with: ErrorWords(note), atSameMoments: true)
-            == true
-        }
+      row.hasRemark && (row.line == nil || !noted.contains(row.service))
     }
     guard hasRemark || events.contains(where: { $0.outage != nil }) else { return false }
     page.blank()

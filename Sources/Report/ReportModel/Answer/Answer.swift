@@ -28,6 +28,7 @@ package struct Answer: Sendable {
   package var faults: [Fault] = []
   /// The errors that still occur and that no fault tells, the most important first.
   package var otherErrors: [ErrorList.Entry] = []
+  package var story: Story = Story()
   /// What limits the verdict, such as a filter or damaged input.
   package var caveats: [String] = []
   package var remarks: [Remark] = []

@@ -29,7 +29,10 @@ struct IDCatalog {
     ("docker/server-in-background", "A command sends its server to the background, and ends"),
     ("docker/server-prints-usage", "A server's program prints its usage and exits"),
     ("docker/server-exits", "A server exits with status 0 right after its start"),
-    ("failure/perhaps/", "A known kind of error whose class, or whose part in the fault, is not certain"),
+    (
+      "failure/perhaps/",
+      "A known kind of error whose class, or whose part in the fault, is not certain"
+    ),
     ("failure/unexplained", "A log ends with an error that logtriage does not know"),
     ("http/requests-failing", "Requests get server errors, or their clients give up waiting"),
     ("http/requests-refused", "A route refuses its requests"),

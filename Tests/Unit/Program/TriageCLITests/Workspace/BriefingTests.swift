@@ -119,7 +119,8 @@ struct BriefingTests {
     try project.save(
       "compose.yaml", "services:\n  api:\n    image: a\n    environment: {SITE: shop.example.org}\n"
     )
-    #expect(try report("FATAL \"\(value)\" is not a valid URL").contains("Used the files") == isTied)
+    #expect(
+      try report("FATAL \"\(value)\" is not a valid URL").contains("Used the files") == isTied)
   }
 
   @Test func theRootCauseIsLookedUpAndNotTheErrorAroundIt() throws {

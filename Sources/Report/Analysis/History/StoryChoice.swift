@@ -1,0 +1,183 @@
+import Diagnosis
+import Findings
+import Health
+import ReportModel
+
+/// Gives each incident its title, its period and its line, in the order of time.
+///
+/// A past incident is named as a present one is: by its cause, or else by its error.
+struct StoryChoice {
+  private typealias Event = Story.Event
+
+  let report: TriageReport
+  let faults: [Fault]
+
+  /// A bundle may have thousands of failing services.
+  private static let maxPresent = 12
+  private static let headlineErrorWidth = 160
+  private static let maxErrorAfterCause = 80
+  /// The causes that say no more than the error itself.
+  private static let generalCauses: Set<String> = FailureID.all.union(["app/unhandled-error"])
+
+  private var errors: [ErrorList.Entry] { report.errors.entries }
+
+  var story: Story {
+    let assessment = report.assessment
+    let past = assessment.recovered.reversed().map(event(ofPast:))
+    let present = assessment.incidents.prefix(Self.maxPresent).flatMap(events(ofPresent:))
+    var events = (past + assessment.interruptions.map(Self.interruption) + present).sorted {
+      Self.order(of: $0) < Self.order(of: $1)
+    }
+    let days = Set((events.compactMap(\.first) + events.compactMap(\.last)).map(Phrase.day))
+    // The summary of a recovered stack has the day of its outages.
+    let showsDays =
+      days.count > 1
+      || assessment.verdict == .recovered && !past.contains { $0.outage?.countsRequests == true }
+    let unnamed = UnnamedLog(in: report)
+    var namedLogs: Set<String> = []
+    for (index, event) in events.enumerated() {
+      let stated = event.outage == nil ? event.incident.sighting?.statedSize : nil
+      events[index].size = (stated ?? event.incident.extent).map(unnamed.named(inFact:))
+      events[index].period = Self.period(of: event, showsDays: showsDays)
+      events[index].missingLogs = Self.missingLogs(of: event).filter { name in
+        namedLogs.insert(name).inserted
+      }
+      if event.fault == nil { events[index].headline = unnamed.named(inFact: event.headline) }
+      events[index].explanation = Self.explanation(of: events[index])
+    }
+    return IncidentErrors.story(of: events, dividing: errors)
+  }
+
+  // MARK: Titles
+
+  private func event(ofPast incident: Incident) -> Event {
+    let (root, cause) = (incident.root, incident.cause)
+    let isRootKnown = incident.outage == nil ? !root.isEmpty : incident.basis != .unknown
+    let title =
+      cause.isTitle && isRootKnown ? "\(root): \(Prose.continuing(cause.text))" : cause.text
+    var event = Event(kind: .past, incident: incident, headline: title)
+    quote(
+      incident.sighting?.line ?? (incident.outage?.line == nil ? error(during: incident) : nil),
+      in: &event)
+    guard event.line?.service == root, event.group?.isWarning == false, !event.isLineInHeadline,
+      let lead = Self.leadOfError(in: incident),
+      let error = event.lineText(width: Self.headlineErrorWidth)
+    else { return event }
+    event.headline = "\(lead): \(error)"
+    event.isLineInHeadline = !error.contains("…")
+    return event
+  }
+
+  /// The words before the error; nil where the cause or the period says more than that error.
+  private static func leadOfError(in incident: Incident) -> String? {
+    if incident.cause.id == Incident.crashID { return incident.cause.text }
+    let isOwnFault = incident.outage == nil || incident.basis == .logged
+    guard generalCauses.contains(incident.cause.id), isOwnFault else { return nil }
+    return incident.root + (incident.kind == .down ? " crashed" : " failed")
+  }
+
+  /// The answer quotes one error of a root; its other faults are told by their own lines.
+  private func events(ofPresent incident: Incident) -> [Event] {
+    let fault = faults.first { fault in fault.root == incident.root }
+    guard fault != nil || incident.outage != nil else { return [] }
+    let (parts, quoted) = (incident.byFault, fault?.quotes.first)
+    return parts.map { part in
+      var event = Event(kind: .present, incident: part, headline: "\(part.root) is failing")
+      let group = (part.outage?.line).flatMap(errors.group)
+      if parts.count > 1, group == nil || group != quoted?.group, let outage = part.outage {
+        event.headline = "\(part.root) \(part.stateOfRoot(in: outage))"
+      } else if let fault {
+        (event.headline, event.fault, event.group) = (fault.headline, fault, quoted?.group)
+        let line = (quoted?.evidence ?? part.sighting?.line).map { evidence in
+          DecisiveLine(service: quoted?.group?.service ?? part.root, evidence: evidence)
+        }
+        event.line = line ?? part.outage?.line
+        return event
+      }
+      quote(part.sighting?.line, in: &event)
+      return event
+    }
+  }
+
+  private static func interruption(_ incident: Incident) -> Event {
+    let started = Phrase.list(incident.outage?.restarted ?? [], max: 3)
+    let front = incident.outage?.front ?? incident.root
+    let server = incident.root == front ? "a service behind \(front)" : incident.root
+    let reason = started.isEmpty ? "\(server) was not accepting connections" : "\(started) started"
+    let headline = "A short interruption of service while \(reason)"
+    return Event(kind: .interruption, incident: incident, headline: headline)
+  }
+
+  /// Names a change only if the error is about it, or a report blamed it.
+  private static func explanation(of event: Event) -> String {
+    var sentence = event.headline
+    // The title of a cause does not say which variable or file is meant, but a short exception does.
+    if event.incident.cause.isTitle, !event.isLineInHeadline, let group = event.group,
+      group.service == event.incident.root, group.error.type != nil,
+      group.error.text.count <= maxErrorAfterCause
+    {
+      sentence += " (\(group.error.text))"
+    }
+    guard let seen = event.incident.sighting, seen.fact == nil, let change = seen.change,
+      change.matchesError == true || seen.isChangeBlamed == true, !sentence.hasSuffix(change.place)
+    else { return sentence }
+    return "\(sentence), after a change to \(change.place)"
+  }
+
+  // MARK: Lines
+
+  /// Gives an event a line of its root, or else that of its outage, and shortens it in the headline.
+  private func quote(_ own: Evidence?, in event: inout Event) {
+    let line = own.map { evidence in DecisiveLine(service: event.incident.root, evidence: evidence)
+    }
+    event.line = line ?? event.outage?.line
+    event.group = event.line.flatMap(errors.group)
+    if let text = event.outage?.line?.evidence.text, event.headline.hasSuffix(": " + text) {
+      let error = DecidingWords.of(text, keywords: [], width: Self.headlineErrorWidth)
+      event.headline = event.headline.dropLast(text.count) + error
+      event.isLineInHeadline = !error.contains("…")
+    } else if let text = event.lineText(width: .max) {
+      event.isLineInHeadline = event.headline.contains(text)
+    }
+  }
+
+  /// An error that the root of a failure has logged only then.
+  private func error(during incident: Incident) -> Evidence? {
+    guard [.failed, .down].contains(incident.kind), let start = incident.since,
+      let end = incident.until
+    else { return nil }
+    return errors.first { entry in
+      guard entry.service == incident.root, entry.id != nil, !entry.isWarning,
+        let first = entry.extent.first.time, let last = entry.extent.last.time
+      else { return false }
+      return min(first.seconds(since: start), end.seconds(since: last)) >= -1
+    }?.sample
+  }
+
+  /// The services whose logs begin after a past outage that no error of its root explains.
+  private static func missingLogs(of event: Event) -> [String] {
+    guard event.kind == .past, let outage = event.outage, event.incident.sighting?.line == nil
+    else { return [] }
+    let hasOwnLine =
+      outage.line?.service == event.incident.root && outage.line?.failureClass?.isAboutPeer != true
+    return hasOwnLine ? [] : outage.unlogged
+  }
+
+  // MARK: Periods
+
+  /// A present fault without a period comes last.
+  private static func order(of event: Event) -> Int64 {
+    event.kind == .present && event.outage == nil ? .max : event.first?.nanoseconds ?? .min
+  }
+
+  private static func period(of event: Event, showsDays: Bool) -> String {
+    guard let period = Phrase.period(event.first, event.last, showsDay: showsDays) else {
+      guard let failures = event.outage?.failures else { return "" }
+      return "lines \(failures.first.line) to \(failures.last.line)"
+    }
+    if event.kind == .past, !event.incident.isPeriodExact {
+      return "seen " + period
+    }
+    return event.kind == .present ? "since " + period : period
+  }
+}
