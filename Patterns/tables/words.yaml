@@ -254,10 +254,6 @@
     column, collection, index, bucket, queue, topic, key, token, password, secret, name, named, file, folder, directory,
     project, domain, email, client, as]
 
-# Fault.Quote: a line with these words adds nothing to the quoted error
-- name: quotes/parts-of-a-trace
-  words: ['  File "', "(Background on this error at", "ExceptionGroup: unhandled errors in", "Message: '", "Arguments: ("]
-
 # ExemptingVariable: whole words in the name of a variable that turns a protection off
 - name: advice/exempting-variables
   words: [allow_anonymous, allow_empty, auth_disabled, disable_auth, disable_security, disable_ssl, disable_tls, insecure,

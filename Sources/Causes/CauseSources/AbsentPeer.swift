@@ -17,11 +17,10 @@ struct AbsentPeer: CauseSource {
     }
   }
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    let absent = absent
-    return incidents.map(\.root).compactMap { client in
-      guard let (peer, link) = needed(by: client, among: absent) else { return nil }
-      let profile = peer.isActive ? nil : peer.profiles.first
+  func candidates(for error: IncidentError) -> [Candidate] {
+    let client = error.root
+    guard error.service == client, let (peer, link) = needed(by: client, error.line) else { return [] }
+    let profile = peer.isActive ? nil : peer.profiles.first
       let state = profile.map { "whose profile \($0.value) is not active" }
       var candidate = Candidate(
         profile == nil ? .notStarted : .profileInactive,
@@ -36,26 +35,24 @@ struct AbsentPeer: CauseSource {
       let words = ["up", "-d", "--no-recreate", peer.name, client]
       candidate.advise(stack.advice.start(peer.name, profile: profile?.value, by: words))
       (candidate.ground, candidate.peer) = (.absentPeer, peer.name)
-      return candidate
-    }
+      return [candidate]
   }
 
   /// The service that the client's error names, or else its settings unless the error points
   /// elsewhere.
-  private func needed(by client: String, among absent: [ComposeService]) -> (
-    ComposeService, Candidate.Link
-  )? {
+  private func needed(by client: String, _ line: DecisiveLine?) -> (ComposeService, Candidate.Link)? {
+    let absent = absent
     guard !absent.isEmpty, stack.container(of: client) != nil else { return nil }
     let model = stack.model
-    let line = stack.decisive[client]
     let isAbsence = line?.failureClass?.followsFromAbsentPeer == true
     let logged = model.directory.services(in: line?.evidence.text ?? "", acceptsBareNames: true)
     if isAbsence, let named = absent.first(where: { logged.contains($0.name) }) {
       return (named, .named)
     }
-    // An error that names another host speaks against the setting.
-    guard line?.objects.isEmpty != false else { return nil }
+    // An error that names another host or fault speaks against the setting.
+    guard line?.objects.isEmpty != false, isAbsence || [nil, .programBug].contains(line?.failureClass)
+    else { return nil }
     let configured = model.servers(of: client)
-    return absent.first { configured.contains($0.name) }.map { ($0, .brokenConnection) }
+    return absent.first { configured.contains($0.name) }.map { ($0, isAbsence ? .known : .circumstance) }
   }
 }

@@ -24,7 +24,6 @@ package enum ComposeState: String, ObservedCause {
 
   package var isPendingEdit: Bool { self == .notRecreated || self == .imageOutdated }
 
-  /// The row of the table in which the state competes with other causes.
   fileprivate var ground: CauseGround {
     switch self {
     case .fileRefused: .refusedFiles
@@ -85,6 +84,7 @@ extension Candidate {
   mutating func quote(_ line: Evidence?) {
     finding?.kind = .log
     finding?.samples = [line].compactMap { $0 }
+    error = line.map { line in DecisiveLine(service: cause.service ?? "", evidence: line) }
   }
 
   /// Takes a remedy that `Remedies` has written for what the source observed.

@@ -11,14 +11,13 @@ struct FailedJobs: CauseSource {
 
   private static let scriptFolder = "/docker-entrypoint-initdb.d/"
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    incidents.compactMap { stack.decisive[$0.root] }.compactMap { line in
-      let code = stack.code(of: line)
-      if let code, code.path.hasPrefix(Self.scriptFolder), code.path.hasSuffix(".sql") {
-        return halfInitialised(code)
-      }
-      return job(line.service, line, code)
+  func candidates(for error: IncidentError) -> [Candidate] {
+    guard let line = error.line, line.service == error.root else { return [] }
+    let code = stack.code(of: line)
+    if let code, code.path.hasPrefix(Self.scriptFolder), code.path.hasSuffix(".sql") {
+      return [halfInitialised(code)]
     }
+    return [job(line.service, line, code)].compactMap(\.self)
   }
 
   private func halfInitialised(_ code: CodeLocation) -> Candidate {
@@ -49,9 +48,13 @@ struct FailedJobs: CauseSource {
     var candidate = Candidate(
       .jobFailed,
       "\(name) failed\(place), and \(waiting.listed(max: 3)) "
-        + (waiting.count == 1 ? "waits" : "wait") + " for it", link: code == nil ? .proof : .named,
+        + (waiting.count == 1 ? "waits" : "wait") + " for it", link: .named,
       service: name,
       failureClass: line.failureClass)
+    // An error such as a refused login is raised in a job that may be right.
+    if code == nil || ![nil, .programBug, .databaseNotPrepared].contains(line.failureClass) {
+      (candidate.ground, candidate.link) = (.jobExit, .restatement)
+    }
     candidate.quote(line.evidence)
     let isBuilt = stack.project?[service: name]?.build != nil
     candidate.advise(

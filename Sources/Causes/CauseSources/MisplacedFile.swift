@@ -7,8 +7,8 @@ import Remedies
 struct MisplacedFile: CauseSource {
   let stack: ObservedStack
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    incidents.compactMap { incident in stack.decisive[incident.root].flatMap(candidate) }
+  func candidates(for error: IncidentError) -> [Candidate] {
+    [error.line.flatMap(candidate)].compactMap(\.self)
   }
 
   private func candidate(for line: DecisiveLine) -> Candidate? {

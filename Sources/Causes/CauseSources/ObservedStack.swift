@@ -24,6 +24,8 @@ package final class ObservedStack {
   package let logs: [ServiceLog]
   /// The errors of each service that are not about a peer, each with the time of its last occurrence.
   package var errors: [String: [Evidence]] = [:]
+  /// The current errors of each service beside its decisive line.
+  package var otherErrors: [String: [DecisiveLine]] = [:]
   /// The services that have crashed or whose work fails; the other roots only log errors.
   package var failing: Set<String> = []
   /// The rules and formats by which the logs were read.
@@ -67,6 +69,10 @@ package final class ObservedStack {
   package var workspace: Workspace? { evidence.workspace }
 
   package func container(of service: String) -> ContainerInspection? { containers[service] }
+
+  func currentErrors(of service: String) -> [DecisiveLine] {
+    [decisive[service]].compactMap(\.self) + (otherErrors[service] ?? [])
+  }
 
   package func lastError(of service: String) -> Timestamp? { lastErrors[service] }
 

@@ -17,12 +17,12 @@ package struct OwnCode: CauseSource {
 
   private static let causeID: String = "app/unhandled-error"
 
-  package func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+  package func candidates(for error: IncidentError) -> [Candidate] {
     // Where several clients fail on one server, the code of the first is not at fault.
-    let ofServers = stack.incidents.filter { $0.server != nil }.map(\.root)
-    return incidents.filter { !ofServers.contains($0.root) }.compactMap { incident in
-      stack.decisive[incident.root].flatMap(stack.trace).flatMap { candidate($0, in: incident) }
-    }
+    guard !stack.incidents.contains(where: { $0.root == error.root && $0.server != nil }),
+      let trace = error.line.flatMap(stack.trace)
+    else { return [] }
+    return [candidate(trace, in: error)].compactMap(\.self)
   }
 
   /// The place in the project where an error was raised; nil without a frame of its own code.
@@ -66,18 +66,18 @@ package struct OwnCode: CauseSource {
   }
 
   /// Replaces the advice for somebody else's program, unless the code is known to be that.
-  private func candidate(_ trace: StackTrace, in incident: IncidentSymptoms) -> Candidate? {
-    let service = incident.root
+  private func candidate(_ trace: StackTrace, in error: IncidentError) -> Candidate? {
+    let service = error.service
     let code = location(of: trace, in: service)
     let written = stack.project?[service: service]
     let isOwn = code.file != nil || written?.build != nil
     let hasCrashed = stack.findings.finding("container/crashes", about: .service(service)) != nil
-    guard hasCrashed || incident.classes.contains(.programBug) || isOwn && trace.isMistakeInCode,
+    guard hasCrashed || error.failureClass == .programBug || isOwn && trace.isMistakeInCode,
       isOwn || written == nil && stack.known[service]?.product == nil
     else { return nil }
     let cause = FoundCause(
       observed: Self.causeID, code.error, service: service, failureClass: .programBug)
-    var candidate = Candidate(.ownCode, link: .named, cause)
+    var candidate = Candidate(.ownCode, link: .restatement, cause)
     candidate.hasGeneralAdvice = !code.isEditedSince
     let isMounted = written?.projectFile(mountedAt: code.path) != nil
     // An error such as a refused connection is raised in code that may be right.

@@ -55,24 +55,24 @@ struct PendingEdits: CauseSource {
       && known.files.contains { $0.role == .settings && $0.saved > created }
   }
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    let incident = incidents.first { $0.services.contains(name) }
-    let line = incident.flatMap { stack.decisive[name] ?? stack.decisive[$0.root] }
-    let own = incident?.root == name ? incident : nil
-    var all = [
-      settings(incident, line), own.flatMap { _ in unread(named: line) }, image(own, line),
-    ]
-    for index in all.indices { all[index]?.cause.incident = incident?.root }
-    return all.compactMap { $0 }
+  func candidates(for error: IncidentError) -> [Candidate] {
+    guard error.concerns(name) else { return [] }
+    var edit = changes.first { change in concerns(change, error) }.map(notRecreated)
+    edit?.cause.failureClass = error.failureClass ?? error.line?.failureClass
+    guard error.root == name, error.service == name else { return [edit].compactMap(\.self) }
+    return [edit, unread(named: error.line), oldImage(explaining: error)].compactMap(\.self)
   }
 
-  /// The edit that the failure concerns, or else all edits as a risk.
-  private func settings(_ incident: IncidentSymptoms?, _ line: DecisiveLine?) -> Candidate? {
-    if let incident, let change = changes.first(where: { concerns($0, line, incident) }) {
-      var candidate = notRecreated(change)
-      candidate.cause.failureClass = incident.classes.first ?? line?.failureClass
-      return candidate
-    }
+  func candidates(besideIncidentsOf roots: [String]) -> [Candidate] {
+    guard var image = oldImage else { return [settingsRisk].compactMap(\.self) }
+    let ifFailed =
+      newerSources.isEmpty || stack.evidence.failedBuild != nil
+      ? "" : " If its build fails, pipe docker compose build 2>&1 into logtriage."
+    image.risk = image.remedy.map { risk(image.cause.id, image.cause.title + "." + ifFailed, endedBy: $0) }
+    return [settingsRisk, image].compactMap(\.self)
+  }
+
+  private var settingsRisk: Candidate? {
     guard isEdited, !changes.isEmpty || known?.hasOtherSettings == true else { return nil }
     let list = changes.isEmpty ? "its settings" : changes.map(\.setting).listed(max: 3)
     let renewal = stack.advice.renew(container, in: project)
@@ -85,33 +85,30 @@ struct PendingEdits: CauseSource {
     return candidate
   }
 
-  private func image(_ incident: IncidentSymptoms?, _ line: DecisiveLine?) -> Candidate? {
+  private var oldImage: Candidate? {
     guard !newerSources.isEmpty || known?.hasNewerImage == true && service.build != nil else {
       return nil
     }
     let what = newerSources.isEmpty ? "image" : newerSources.listed(max: 2)
-    let title = "\(name) still runs the old \(what)"
-    let isRaised = line.flatMap(stack.code)?.isEditedSince == true
-    let failureClass = incident?.classes.first ?? (isRaised ? .programBug : line?.failureClass)
-    let isLinked =
-      incident != nil && failureClass?.mayLieInSource != false
-      && (isRaised || leadsToBuild(line, failureClass))
-    let link: Candidate.Link? =
-      isRaised && isNoLongerRead(incident, line) ? .named : isLinked ? .sameClass : nil
-    var candidate = Candidate(
-      .imageOutdated, title, link: link, service: name,
-      failureClass: failureClass)
+    var candidate = Candidate(.imageOutdated, "\(name) still runs the old \(what)", service: name)
     candidate.cause.facts = [
       newerSources.isEmpty
         ? "The image was built again after the container was created."
         : "The image was built before that file was saved, and neither restart nor up builds it again."
     ]
-    let renewal = stack.advice.renew(container, in: project, image: .built)
-    candidate.advise(renewal)
-    let ifFailed =
-      newerSources.isEmpty || stack.evidence.failedBuild != nil
-      ? "" : " If its build fails, pipe docker compose build 2>&1 into logtriage."
-    candidate.risk = risk(candidate.cause.id, title + "." + ifFailed, endedBy: renewal)
+    candidate.advise(stack.advice.renew(container, in: project, image: .built))
+    return candidate
+  }
+
+  private func oldImage(explaining error: IncidentError) -> Candidate? {
+    guard var candidate = oldImage else { return nil }
+    let isRaised = error.line.flatMap(stack.code)?.isEditedSince == true
+    let failureClass = error.failureClass ?? (isRaised ? .programBug : error.line?.failureClass)
+    let isLinked =
+      failureClass?.mayLieInSource != false && (isRaised || leadsToBuild(error.line, failureClass))
+    guard isLinked || isRaised && isNoLongerRead(error) else { return nil }
+    candidate.link = isRaised || failureClass != nil ? .named : .known
+    candidate.cause.failureClass = failureClass
     return candidate
   }
 
@@ -138,8 +135,8 @@ struct PendingEdits: CauseSource {
   }
 
   /// Whether the line that missed a setting is still in its place, and now asks for another one.
-  private func isNoLongerRead(_ incident: IncidentSymptoms?, _ line: DecisiveLine?) -> Bool {
-    guard incident?.classes.first == .settingMissing, let code = line.flatMap(stack.code),
+  private func isNoLongerRead(_ error: IncidentError) -> Bool {
+    guard error.failureClass == .settingMissing, let code = error.line.flatMap(stack.code),
       let old = code.text,
       let new = known?.sources.first(where: { source in
         source.path == code.path && source.line == code.line
@@ -167,14 +164,12 @@ struct PendingEdits: CauseSource {
   }
 
   /// Whether the failure names the old value or the setting, or is of the setting's kind.
-  private func concerns(
-    _ change: PendingChanges.Change, _ line: DecisiveLine?, _ incident: IncidentSymptoms
-  ) -> Bool {
-    let text = ([line?.evidence.text ?? "", container.state.error] + incident.objects)
+  private func concerns(_ change: PendingChanges.Change, _ error: IncidentError) -> Bool {
+    let text = ([error.line?.evidence.text ?? "", container.state.error] + error.objects)
       .joined(separator: " ")
     let words = Set(Self.words(text))
     let gone = Self.words(of: change.old ?? "", notIn: change.new ?? "")
-    let classes = incident.classes + [line?.failureClass].compactMap { $0 }
+    let classes = [error.failureClass, error.line?.failureClass]
     let isVariable = change.path.hasPrefix("environment.")
     if isVariable, words.contains(change.setting) { return true }
     if gone.contains(where: { $0.count > 1 && words.contains($0) }) {

@@ -32,15 +32,15 @@ struct RefusedFiles: CauseSource {
   ]
 
   /// The refusal is the failure where it left no container, and else a risk.
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+  func candidates(besideIncidentsOf roots: [String]) -> [Candidate] {
     guard var refusal = candidate else { return [] }
     let reason = refusal.finding.flatMap { finding in
       finding.samples.first.map { "\($0.location): \(finding.title)" }
     }
-    refusal.link = stack.evidence.engine.inspections.isEmpty ? .proof : nil
+    refusal.link = stack.evidence.engine.inspections.isEmpty ? .observed : nil
     // The only error of such a log is the refusal itself.
     if stack.workspace?.isOfSavedLog == true, stack.workspace?.refusal != nil {
-      refusal.cause.incident = incidents.first?.root
+      refusal.cause.incident = roots.first
     }
     refusal.risk = Risk(
       pending: refusal.cause.id,

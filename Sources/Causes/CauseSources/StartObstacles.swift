@@ -12,7 +12,7 @@ struct StartObstacles: CauseSource {
   let project: ComposeProject
   let workspace: Workspace
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+  func candidates(besideIncidentsOf roots: [String]) -> [Candidate] {
     guard stack.evidence.failedBuild == nil else { return [] }
     var causes = all
     if let service = workspace.namedService.flatMap({ project[service: $0] }),
@@ -30,7 +30,7 @@ struct StartObstacles: CauseSource {
     }
     return (causes.isEmpty ? [notStarted] : causes).map { obstacle in
       var candidate = obstacle
-      (candidate.ground, candidate.link) = (.noContainer, .proof)
+      (candidate.ground, candidate.link) = (.noContainer, .observed)
       guard let namesake else { return candidate }
       // No step may start a project that would take over the containers of another.
       if case .corrected(let correction, _) = candidate.repair {

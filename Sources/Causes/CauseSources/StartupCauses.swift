@@ -11,13 +11,9 @@ import StackModel
 struct StartupCauses: CauseSource {
   let stack: ObservedStack
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    incidents.filter(\.classes.isEmpty).compactMap { symptoms in
-      guard let line = stack.decisive[symptoms.root] else { return nil }
-      var candidate = wrongProbe(line) ?? earlyStart(line)
-      candidate?.cause.incident = symptoms.root
-      return candidate
-    }
+  func candidates(for error: IncidentError) -> [Candidate] {
+    guard error.failureClass == nil, let line = error.line else { return [] }
+    return [wrongProbe(line) ?? earlyStart(line)].compactMap(\.self)
   }
 
   /// A line calls a service unhealthy whose check asks another port than its log announces.

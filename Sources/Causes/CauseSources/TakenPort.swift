@@ -15,17 +15,10 @@ package struct TakenPort: CauseSource {
   /// The running containers of services that the compose files no longer have.
   var orphans: [ContainerInspection] { stack.model.orphans.filter(stack.isOfTheseFiles) }
 
-  /// The holder of each port at which a start failed, and the other orphans as risks.
-  package func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    var holders: Set<String> = []
-    let causes = stack.findings.all(StartFailure.portTaken.id).compactMap { failure -> Candidate? in
-      guard let name = failure.service,
-        incidents.contains(where: { $0.services.contains(name) && $0.classes.contains(.portTaken) }
-        ),
-        let port = failure.values["port"]?.first,
-        let holder = holder(of: port), serviceName(holder) != name
-      else { return nil }
-      holders.insert(holder.name)
+  /// The holder of each port at which a start failed.
+  package func candidates(for error: IncidentError) -> [Candidate] {
+    guard error.failureClass == .portTaken else { return [] }
+    return failedStarts.filter { name, _, _ in error.concerns(name) }.map { name, port, holder in
       var candidate = observed(port, of: name, holder)
       guard !isOrphan(holder) else { return candidate }
       let then = needsNewContainer(name) ? ", and start \(name) with --force-recreate" : ""
@@ -36,13 +29,26 @@ package struct TakenPort: CauseSource {
       }
       return candidate
     }
-    return causes
-      + orphans.filter { stack.workspace != nil && !holders.contains($0.name) }.map { orphan in
-        Candidate(
-          risk: .orphan, of: orphan.service,
-          "\(orphan.name) still runs, although the compose file no longer has \(orphan.service).",
-          command: ShellWord.quoted(orphan.name).map { "docker stop \($0)" })
-      }
+  }
+
+  /// The other orphans, as risks.
+  package func candidates(besideIncidentsOf roots: [String]) -> [Candidate] {
+    let holders = failedStarts.map(\.holder.name)
+    return orphans.filter { stack.workspace != nil && !holders.contains($0.name) }.map { orphan in
+      Candidate(
+        risk: .orphan, of: orphan.service,
+        "\(orphan.name) still runs, although the compose file no longer has \(orphan.service).",
+        command: ShellWord.quoted(orphan.name).map { "docker stop \($0)" })
+    }
+  }
+
+  private var failedStarts: [(service: String, port: String, holder: Workspace.Holder)] {
+    stack.findings.all(StartFailure.portTaken.id).compactMap { failure in
+      guard let name = failure.service, let port = failure.values["port"]?.first,
+        let holder = holder(of: port), serviceName(holder) != name
+      else { return nil }
+      return (name, port, holder)
+    }
   }
 
   /// The cause for a service without a container, whose start would fail at a port.

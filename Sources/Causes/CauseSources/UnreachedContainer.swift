@@ -10,14 +10,14 @@ import StackModel
 struct UnreachedContainer: CauseSource {
   let stack: ObservedStack
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+  func candidates(for error: IncidentError) -> [Candidate] {
     guard !stack.model.site.usesCompose else { return [] }
-    return incidents.compactMap(candidate)
+    return [candidate(for: error)].compactMap(\.self)
   }
 
-  private func candidate(for symptoms: IncidentSymptoms) -> Candidate? {
-    let name = symptoms.root
-    guard let client = stack.container(of: name), let line = stack.decisive[name],
+  private func candidate(for error: IncidentError) -> Candidate? {
+    let name = error.service
+    guard let client = stack.container(of: name), let line = error.line,
       line.failureClass == .nameNotResolved, !client.sharesNamespace
     else { return nil }
     let connections = stack.model.service(named: name).map(stack.model.connections(of:)) ?? []

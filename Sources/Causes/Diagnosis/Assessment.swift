@@ -112,6 +112,8 @@ package struct FoundCause: Equatable, Sendable {
   package var service: String?
   /// The root of the incident that the cause explains.
   package var incident: String?
+  /// The id of the error that it explains; nil for a failure without a line.
+  package var error: DecisiveLine.ID?
   /// Sentences about this stack that belong to the title.
   package var facts: [String] = []
   /// The lines of the project's files that it is about.

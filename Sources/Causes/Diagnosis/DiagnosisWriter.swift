@@ -59,15 +59,13 @@ struct DiagnosisWriter {
     return result
   }
 
-  /// The causes; the first of each incident has the objects and class of the decisive line.
+  /// The causes, each with the objects and the class of its error.
   private func entries(_ chosen: [Candidate], of choice: CauseChoice) -> [DiagnosedCause] {
     let lookup = RuleAdviceLookup(library: library, base: base, choice: choice)
-    var seen: Set<String?> = []
     let explained: [DiagnosedCause] = chosen.map { candidate in
       var cause = candidate.cause
-      if seen.insert(cause.incident).inserted, candidate.text != nil,
-        let line = cause.incident.flatMap({ base.decisive[$0] })
-      {
+      cause.error = candidate.error?.id
+      if candidate.text != nil, let line = candidate.error {
         if cause.objects.isEmpty { cause.objects = line.objects }
         // One cause may show as a refused connection, a timeout or an unknown name.
         if cause.failureClass?.isAboutPeer == true, line.failureClass?.isAboutPeer == true {
@@ -84,7 +82,7 @@ struct DiagnosisWriter {
         rule: rule)
     }
     let roots = matches.compactMap(\.scope.incident?.root)
-    return explained + roots.filter { root in !seen.contains(root) }.compactMap(lookup.lead)
+    return explained + roots.filter { root in !chosen.contains { $0.cause.incident == root } }.compactMap(lookup.lead)
   }
 
   /// The candidates in the order of their incidents, the accepted ones first.

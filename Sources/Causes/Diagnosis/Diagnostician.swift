@@ -2,7 +2,7 @@ import Basics
 import Findings
 import Health
 
-/// Finds the cause of each incident: sources propose candidates, and `CauseTable` chooses.
+/// Finds the cause of each incident: sources propose candidates, and `CauseChoice` chooses.
 package struct Diagnostician {
   let library: CauseLibrary
 
@@ -15,25 +15,26 @@ package struct Diagnostician {
   ) -> StackDiagnosis {
     let matches = IncidentScope.all(in: base).map { MatchedCauses($0, library) }
     let known = matches.flatMap { matched in
-      MismatchSource(matched: matched).candidates
-        + CauseFileSource(matched: matched).candidates.map(refined)
+      let ofFiles = CauseFileSource(matched: matched).candidates.map(refined)
+      return MismatchSource(matched: matched, known: ofFiles).candidates + ofFiles
     }
-    let shown = known.filter { $0.link != nil && $0.cause.isAccepted && !isIgnored($0.cause) }.map(
-      \.cause)
-    let incidents = base.health.including(shown.provenFaults).incidents
-    let symptoms = incidents.prefix(IncidentScope.maxDiagnosed).map { incident in
-      // The cause files say what an error means; what a mismatch proposes is no symptom.
-      let own = shown.filter { $0.incident == incident.root && $0.mismatch == nil }
-      return IncidentSymptoms(
-        root: incident.root, classes: own.compactMap(\.failureClass).distinct(),
-        objects: own.flatMap(\.objects), services: Set(own.compactMap(\.service) + [incident.root]))
+    let shown = known.filter { $0.link != nil && $0.cause.isAccepted && !isIgnored($0.cause) }
+    let incidents = base.health.including(shown.map(\.cause).provenFaults).incidents
+    let roots = incidents.prefix(IncidentScope.maxDiagnosed).map(\.root)
+    let lookup = ErrorLookup(base: base)
+    let ofErrors = roots.flatMap { root in IncidentError.all(at: root, in: base, known: shown) }
+      .flatMap { error in
+        sources.flatMap { source in source.candidates(for: error) }
+          .filter { candidate in error.isFirst || candidate.link ?? .restatement >= .known }
+          .map { candidate in candidate.explaining(error.line, at: error.root, lookup) }
+      }
+    let ofStack = sources.flatMap { source in source.candidates(besideIncidentsOf: roots) }.map { candidate in
+      let root =
+        candidate.cause.incident
+        ?? incidents.first { ([$0.root] + $0.affected).contains(candidate.cause.service ?? "") }?.root
+      return candidate.explaining(lookup.first(at: root), at: root, lookup)
     }
-    var observed = sources.flatMap { $0.candidates(for: symptoms) }
-    for (index, cause) in observed.map(\.cause).enumerated() where cause.incident == nil {
-      observed[index].cause.incident =
-        incidents.first { ([$0.root] + $0.affected).contains(cause.service ?? "") }?.root
-    }
-    let choice = CauseChoice(among: known + observed, isIgnored: isIgnored)
+    let choice = CauseChoice(among: known + ofErrors + ofStack, isIgnored: isIgnored)
     return DiagnosisWriter(library: library, base: base, matches: matches).diagnosis(of: choice)
   }
 
@@ -57,6 +58,21 @@ package struct Diagnostician {
     }
     return cause.evidence.contains { found.contains($0.finding) }
       ? "no single incident has enough evidence for it" : "none of its evidence is there"
+  }
+}
+
+extension Candidate {
+  /// The candidate in its incident, with the error that it quotes or else that it was asked about.
+  fileprivate func explaining(_ asked: DecisiveLine?, at root: String?, _ lookup: ErrorLookup) -> Candidate {
+    var result = self
+    result.cause.incident = root
+    if let quoted = error?.evidence, quoted.line != nil {
+      result.error = lookup.error(at: quoted, of: cause.service ?? root, as: cause.failureClass)
+    } else if let line = asked ?? lookup.first(at: root) {
+      let evidence = [finding].compactMap(\.self).filter { _ in link == .observed }
+      result.error = lookup.isUnrelated(line, to: cause, evidence) ? nil : line
+    }
+    return result
   }
 }
 

@@ -36,8 +36,12 @@ package struct EvidenceBase: Sendable {
   package var clusterNodes: Set<String> = []
   /// The mismatches of the stack model.
   package var mismatches: [SettingMismatch] = []
-  /// The decisive line of each service that has one.
+  /// The first-ranked error of each service that has one.
   package var decisive: [String: DecisiveLine] = [:]
+  /// The other current errors of each service, in the order of their ranks.
+  package var otherErrors: [String: [DecisiveLine]] = [:]
+  /// For each server, the clients whose requests it has answered in their present run.
+  package var servedClients: [String: Set<String>] = [:]
   /// The names and settings that remedies can use.
   package var stack: Deployment = Deployment()
   package var values: StepValues = StepValues()

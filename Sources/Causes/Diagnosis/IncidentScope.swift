@@ -66,13 +66,13 @@ struct IncidentScope {
     guard evidence.contains(where: \.isSymptom) else {
       // A server that waits for a lock logs nothing; its clients cannot connect.
       let isWaiting = cause.failureClass == .dataLocked && Set(evidence.map(\.kind)).count > 1
-      return isWaiting && concernsBlamedPeer(evidence) ? .brokenConnection : nil
+      return isWaiting && concernsBlamedPeer(evidence) ? .known : nil
     }
-    if isOver, let incident { return cause.isOfPeriod(incident) ? .sameClass : nil }
+    if isOver, let incident { return cause.isOfPeriod(incident) ? .known : nil }
     guard !isBesideCrash(cause, evidence) else { return nil }
-    if isExplained(by: evidence) || isRefusalOfRoot(cause, evidence) { return .sameClass }
+    if isExplained(by: evidence) || isRefusalOfRoot(cause, evidence) { return .known }
     guard provesHiddenFault(cause, evidence) else { return nil }
-    return concernsBlamedPeer(evidence) ? .sameClass : .proof
+    return concernsBlamedPeer(evidence) ? .known : .observed
   }
 
   /// Whether a cause has only lines that the root outlived, and it crashed of an error of another class.

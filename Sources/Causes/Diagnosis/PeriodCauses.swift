@@ -2,7 +2,7 @@ import Basics
 import Findings
 import Health
 
-/// Runs the cause files and `CauseTable` on the findings of each incident that is over.
+/// Runs the cause files and `CauseChoice` on the findings of each incident that is over.
 ///
 /// The other sources of causes look at the stack as it is now, and say nothing about the past.
 struct PeriodCauses {

@@ -40,7 +40,12 @@ package struct StackDiagnosis {
   package var hasOpenRepair: Bool { choice.chosen.first?.ground == .openRepair }
 
   /// The findings on which only a cause rests.
-  package var ownFindings: [Finding] { choice.chosen.compactMap(\.finding) }
+  package var ownFindings: [Finding] {
+    choice.chosen.compactMap(\.finding).filter { $0.kind != .log || !base.findings.contains($0) }
+  }
+
+  /// The errors that the causes explain.
+  package var explainedErrors: [DecisiveLine] { choice.chosen.compactMap(\.error) }
 
   package var verdict: Assessment.Verdict { VerdictTable(self).decision.verdict }
 

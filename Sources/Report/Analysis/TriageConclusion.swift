@@ -58,7 +58,7 @@ package struct TriageConclusion {
       logs: pass.logs, clusterNodes: stack.clusterNodes)
     observed.rules = knowledge.index
     observed.activities = pass.activities
-    observed.errors = assessed.ownErrors
+    (observed.errors, observed.otherErrors) = (assessed.ownErrors, assessed.otherErrors)
     observed.failing = Set(health.statuses.filter { $0.state == .failing }.map(\.name))
     let causes = causes(of: stack, assessed, observed, base)
     // 4: What repairs it?

@@ -12,7 +12,7 @@ import StackModel
 struct FailedBuildCause: CauseSource {
   let stack: ObservedStack
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+  func candidates(besideIncidentsOf roots: [String]) -> [Candidate] {
     // In a saved stack, the containers may be newer than the output.
     let hasContainers = !stack.evidence.engine.inspections.isEmpty
     let isRemembered =
@@ -22,7 +22,7 @@ struct FailedBuildCause: CauseSource {
     var candidate = candidate(of: failure)
     candidate.ground = .failedBuild
     // An earlier build says nothing about the containers of the other services.
-    candidate.cause.incident = incidents.map(\.root).first { root in
+    candidate.cause.incident = roots.first { root in
       !isRemembered || stack.container(of: root) == nil
     }
     return [candidate]
@@ -46,7 +46,7 @@ struct FailedBuildCause: CauseSource {
       }?.failureClass
     var candidate = Candidate(
       .buildFailed, "\(name ?? "The image") cannot be built: \(message.shortenedForHeadline)",
-      link: .proof,
+      link: .observed,
       failureClass: failureClass == .startCommandBroken ? .moduleMissing : failureClass)
     candidate.quote(errorLine)
     candidate.cause.places = diagnosis.places

@@ -10,14 +10,9 @@ import StackModel
 struct ProjectFileCauses: CauseSource {
   let stack: ObservedStack
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    incidents.filter { incident in !stack.clusterNodes.contains(incident.root) }.compactMap {
-      incident in
-      var candidate =
-        ofError(of: incident.root) ?? ofListener(in: incident)
-      candidate?.cause.incident = incident.root
-      return candidate
-    }
+  func candidates(for error: IncidentError) -> [Candidate] {
+    guard !stack.clusterNodes.contains(error.root) else { return [] }
+    return [ofLines(of: error) ?? ofListener(behind: error)].compactMap(\.self)
   }
 
   private func process(of service: String) -> FailingProcess {
@@ -26,11 +21,12 @@ struct ProjectFileCauses: CauseSource {
     return process
   }
 
-  private func ofError(of service: String) -> Candidate? {
+  private func ofLines(of error: IncidentError) -> Candidate? {
+    let service = error.service
     let process = process(of: service)
     let refusal = EngineRefusal(of: service, in: stack.model)
     // `MissingDependencies` tells a missing package from a missing module of the project.
-    let lines = stack.errorLines(of: service).filter { line in
+    let lines = stack.lines(of: error).filter { line in
       StatedError(line)?.kind != .pythonModule
     }
     return lines.firstResult { line in
@@ -40,14 +36,9 @@ struct ProjectFileCauses: CauseSource {
     }
   }
 
-  private func ofListener(in incident: IncidentSymptoms) -> Candidate? {
-    let servers =
-      incident.services.count > 1
-      ? incident.services.subtracting([incident.root]) : incident.services
-    guard incident.classes.first == .listensElsewhere, servers.count == 1,
-      let server = servers.first,
-      stack.model.isSeenOnlyOnLoopback(server)
-    else { return nil }
+  private func ofListener(behind error: IncidentError) -> Candidate? {
+    let server = error.suspect ?? error.root
+    guard error.failureClass == .listensElsewhere, stack.model.isSeenOnlyOnLoopback(server) else { return nil }
     return process(of: server).loopbackListener.map { mismatch in
       stack.candidate(of: mismatch, in: server, quoting: nil)
     }
@@ -55,14 +46,12 @@ struct ProjectFileCauses: CauseSource {
 }
 
 extension ObservedStack {
-  /// The engine's error and the decisive line; other lines only if that one leaves the reason open.
-  func errorLines(of service: String) -> [Evidence] {
-    let engineError = container(of: service)?.state.error ?? ""
+  /// The lines of an error, after the engine's message if it is the first of its incident.
+  func lines(of error: IncidentError) -> [Evidence] {
+    let message = error.isFirst ? container(of: error.root)?.state.error ?? "" : ""
     let ofEngine =
-      engineError.isEmpty
-      ? [] : [Evidence(source: evidence.engine.inspections.source, text: engineError)]
-    guard let line = decisive[service] else { return ofEngine }
-    return ofEngine + [line.evidence] + (line.failureClass?.mayLieInSource ?? true ? line.also : [])
+      message.isEmpty ? [] : [Evidence(source: evidence.engine.inspections.source, text: message)]
+    return ofEngine + (error.line.map { line in [line.evidence] + line.also } ?? [])
   }
 
   func dependencies(of service: String) -> [FailingProcess.Dependency] {
@@ -74,7 +63,7 @@ extension ObservedStack {
   {
     let id = mismatch.kind.rawValue
     var candidate = Candidate(
-      .projectFiles, link: .named, id, mismatch.sentence, service: service,
+      mismatch.correction == nil ? .projectLine : .projectFiles, link: .named, id, mismatch.sentence, service: service,
       confidence: mismatch.isCertain ? .confirmed : .likely,
       failureClass: mismatch.kind.failureClass)
     candidate.cause.places = [mismatch.place].compactMap(\.self)
@@ -82,8 +71,6 @@ extension ObservedStack {
       .corrected(correction, service: service)
     }
     candidate.quote(line)
-    // A rule of the same id has counted that line already.
-    if findings.finding(id, about: .service(service)) != nil { candidate.finding = nil }
     return candidate
   }
 }

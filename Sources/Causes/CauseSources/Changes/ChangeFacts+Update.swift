@@ -9,16 +9,16 @@ import StackModel
 /// The conditions of the change table for an update.
 extension ChangeFacts {
   /// Nil where the root was stopped, or only logs errors that may be routine.
-  init?(_ update: Update, beside symptoms: IncidentSymptoms, in stack: ObservedStack) {
-    let root = symptoms.root
+  init?(_ update: Update, beside error: IncidentError, in stack: ObservedStack) {
+    let root = error.root
     // A proxy that refuses one of its routes keeps running, and only logs that.
-    let refusesSetting = symptoms.classes.first == .settingInvalid && update.image?.from != nil
+    let refusesSetting = error.failureClass == .settingInvalid && update.image?.from != nil
     let isWatched = stack.evidence.engine.timelines[root] != nil
     guard
       var failure = isWatched ? FailureContext(of: root, in: stack) : .ofLog(of: root, in: stack),
       stack.failing.contains(root) || failure.isDeviation || refusesSetting
     else { return nil }
-    failure.failureClass = symptoms.classes.first
+    failure.failureClass = error.failureClass
     failure.hasDownServer = stack.model.dependencies(of: root).contains { server in
       server != update.service && stack.isDown(server)
     }

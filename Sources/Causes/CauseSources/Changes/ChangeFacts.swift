@@ -28,7 +28,8 @@ struct ChangeFacts {
   /// The change with the greater list is shown and reverted first; the first difference decides.
   var precedence: [Int64] {
     let shared = change.words(isAdded: true).intersection(errorWords).count
-    let signs = [isNamed, mayBeCause && hidesData, isFileNamed].map { $0 ? 1 : 0 }
+    let isSecret = failure.hasChangedSecret && change.isHidden
+    let signs = [isNamed, mayBeCause && hidesData || isSecret, isFileNamed].map { $0 ? 1 : 0 }
     let counts = signs + [distance.rawValue, min(ChangePolicy.maxSharedWords, shared)]
     return counts.map(Int64.init) + [shown.time.nanoseconds]
   }
@@ -110,12 +111,18 @@ struct ChangeFacts {
   }
 
   private var fileName: String { shown.name.lastPathPart ?? shown.name }
-  private var isFileNamed: Bool { failure.error.contains(fileName) }
+  var isFileNamed: Bool { failure.error.contains(fileName) }
 
   /// A plain word that both have is a coincidence beside work that has succeeded, and in a line
   /// that the service does not read and that does not name it.
   private var namedWords: Set<String> {
     var common = change.changedWords.intersection(errorWords)
+    // The wording of a known failure, such as `failed for user`, names nothing; its values do.
+    if let line = failure.decisive, line.failureClass == .wrongCredentials || line.failureClass?.isAboutPeer == true {
+      let values = Difference.words(in: line.objects.joined(separator: " "))
+      let plain = line.evidence.text.lowercased().split(separator: " ").filter { $0.allSatisfy(\.isLetter) }
+      common.subtract(Set(plain.map(String.init)).subtracting(values))
+    }
     // Any error about a server has that server's name.
     if distance == .server { common.remove(shown.service) }
     let isElsewhere =

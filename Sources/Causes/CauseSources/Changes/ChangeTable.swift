@@ -44,7 +44,7 @@ enum ChangeTable {
       // The trace ends in a package that has a new version.
       row("update-named", .linked(.named)) { _, update in !update.suspects.all.isEmpty },
       // A new image replaces the whole program; a rebuild needs the proof that the former one worked.
-      row("update", .linked(.followsChange)) { facts, update in
+      row("update", .linked(.circumstance)) { facts, update in
         update.image != nil || facts.hasFailingWorkWorked
       },
       // The application's own code fails, and nobody has seen it work.
@@ -76,7 +76,15 @@ enum ChangeTable {
       // A mount was added, the image was upgraded, and now a module is missing.
       Row(name: "beside-new-image", relation: .hint) { $0.isBesideNewImage },
       // A volume was dropped, and tables are missing.
-      Row(name: "hides-data", relation: .linked(.sameClass)) { $0.isCause && $0.hidesData },
+      Row(name: "hides-data", relation: .linked(.known)) { $0.isCause && $0.hidesData },
+      // The password was changed, and the login is refused.
+      Row(name: "changed-secret", relation: .linked(.known)) { facts in
+        facts.isCause && facts.failure.hasChangedSecret && facts.change.isHidden
+      },
+      // The name of a task was corrected in the same deployment.
+      Row(name: "beside-changed-secret", relation: .hint) { $0.isCause && $0.failure.hasChangedSecret },
+      // A line of app.conf was deleted, and the program refuses that file.
+      Row(name: "file-named", relation: .linked(.known)) { $0.isCause && $0.isFileNamed },
       // A proxy was put in front of the application, and one route fails of a bug.
       Row(name: "adds-a-service", relation: .hint) { $0.isCause && $0.addsService },
       // A price was edited in a service that works, and its client raises an unrelated exception.
@@ -84,7 +92,7 @@ enum ChangeTable {
         facts.isCause && facts.isCoincidence && facts.isOfUninvolvedServer
       },
       // A line of haproxy.cfg was deleted, and every request gets 503.
-      Row(name: "precedes-failure", relation: .linked(.followsChange)) { $0.isCause },
+      Row(name: "precedes-failure", relation: .linked(.circumstance)) { $0.isCause },
       // A price was edited in a service that works, and a database that it does not use fails.
       Row(name: "works-elsewhere", relation: .unrelated) { facts in
         !facts.isRelated && facts.isCoincidence

@@ -27,6 +27,8 @@ struct FailureContext {
   var isErrorUsual: Bool = false
   /// Whether a change gave it another image, and its error is one that lies in a program's code.
   var mayLieInNewImage: Bool = false
+  /// Whether its login is refused, and a secret of its own or of a server was changed.
+  var hasChangedSecret: Bool = false
   /// The services that it needs, those that fail with it, and those that need it directly or at all.
   var servers: Set<String> = []
   var affected: Set<String> = []
@@ -51,7 +53,7 @@ struct FailureContext {
 
 extension FailureContext {
   /// Nil for a service that somebody has stopped or paused, or that has no container.
-  init?(of root: String, in stack: ObservedStack) {
+  init?(of root: String, line: DecisiveLine? = nil, in stack: ObservedStack) {
     guard let container = stack.evidence.engine.timelines[root], !container.wasStopped,
       container.phase != .paused
     else { return nil }
@@ -59,7 +61,7 @@ extension FailureContext {
     self.init(root: root)
     let incident = stack.incidents.first { $0.root == root }
     let departure = stack.difference.departure.flatMap { $0.service == root ? $0 : nil }
-    decisive = stack.decisive[root]
+    decisive = line ?? stack.decisive[root]
     let texts = [
       decisive?.evidence.text, departure?.line.text, stack.container(of: root)?.state.error,
     ]
@@ -91,6 +93,10 @@ extension FailureContext {
     mayLieInNewImage =
       isOfCode
       && changes.contains { $0.shown.service == root && $0.shown.isOfImage && !$0.isProven }
+    let concerned = self.servers.union([root])
+    hasChangedSecret =
+      decisive?.failureClass == .wrongCredentials
+      && changes.contains { $0.isHidden && !$0.isProven && concerned.contains($0.shown.service) }
     let failsOpenly = incident?.outage?.line?.service == root
     statesOwnReason =
       decisive?.failureClass.map { known in !known.isAboutPeer } ?? (isOfCode || failsOpenly)

@@ -12,7 +12,7 @@ struct Reverts {
   typealias Suspect = SuspectedChanges.Suspect
 
   let stack: ObservedStack
-  let symptoms: IncidentSymptoms
+  let error: IncidentError
 
   /// So many changes are reverted alone, and so many of them in pairs.
   private static let maxTried = (alone: 4, inPairs: 3)
@@ -24,7 +24,7 @@ struct Reverts {
     let services = Set(same.map(\.shown.service))
     if !stack.jobs.isDisjoint(with: services) { return .job }
     let failing = stack.incidents.flatMap { [$0.root] + $0.affected }
-    if change.isHidden, !suspect.isMistake, symptoms.classes.contains(.wrongCredentials),
+    if change.isHidden, !suspect.isMistake, error.failureClass == .wrongCredentials,
       services.isDisjoint(with: failing)
         || services.allSatisfy({ stack.model.dependencies(of: $0).isEmpty }),
       failing.contains(where: { !stack.model.dependencies(of: $0).isDisjoint(with: services) })
@@ -58,9 +58,9 @@ struct Reverts {
       }
     }
     // Additions in several places are one piece of setting up, and the error points to none of them.
-    let additions = suspects.filter { $0.change.isAddition && $0.link == .followsChange }
+    let additions = suspects.filter { $0.change.isAddition && $0.link == .circumstance }
     let isSetup = additions.count >= ChangePolicy.minAdditionsOfSetup
-    if isSetup { free.removeAll { $0.link == .followsChange && !$0.isMistake } }
+    if isSetup { free.removeAll { $0.link == .circumstance && !$0.isMistake } }
     let paired = free.indices.prefix(Self.maxTried.inPairs)
     let pairs: [[Int]] = paired.flatMap { second in (0..<second).map { [$0, second] } }
     let sets: [[Int]] =
@@ -94,7 +94,7 @@ struct Reverts {
     }
     // An error of the kernel or of a resource has a word of the line without rejecting that line.
     guard added.count > 1, added.contains(named),
-      symptoms.classes.first.map({ $0.commonlyFollowsAnEdit || $0.mayLieInSource }) ?? true
+      error.failureClass.map({ $0.commonlyFollowsAnEdit || $0.mayLieInSource }) ?? true
     else { return nil }
     let line = lines[named - 1].trimmingBlanks
     let isWhole = line.count { "{[(".contains($0) } == line.count { "}])".contains($0) }

@@ -29,13 +29,16 @@ package struct SuspectedChanges: CauseSource {
 
   private var difference: Difference { stack.difference }
 
-  package func candidates(for symptoms: [IncidentSymptoms]) -> [Candidate] {
-    symptoms.compactMap { symptoms in
-      let root = symptoms.root
-      let linked = suspects(of: root).filter { suspect in
-        suspect.link != nil && !isLeftToUpdate(suspect.change, symptoms)
-      }
-      guard let first = linked.first else { return nil }
+  package func candidates(for error: IncidentError) -> [Candidate] {
+    guard error.service == error.root || error.isFirst else { return [] }
+    let root = error.root
+    let linked = suspects(of: root, line: error.line).filter { suspect in
+      suspect.link != nil && !isLeftToUpdate(suspect.change, error)
+    }
+    // Circumstance explains no error that has a reason of its own.
+    guard let first = linked.first,
+      first.link != .circumstance || error.failureClass?.arisesInOperation != true
+    else { return [] }
       // Where the error does not name a change, all that is known is the order of the two.
       let changes =
         linked.count == 1 ? "the change to \(first.shown.place)" : "one of \(linked.count) changes"
@@ -48,17 +51,14 @@ package struct SuspectedChanges: CauseSource {
           : "A typing error in \(first.shown.place) is rejected"
       var candidate = Candidate(
         .changed, title, link: first.link, service: root,
-        confidence: isConfirmed ? .confirmed : .likely, failureClass: symptoms.classes.first)
-      let line = departure(of: root)?.line ?? stack.decisive[root]?.evidence
-      candidate.cause.incident = root
+        confidence: isConfirmed ? .confirmed : .likely, failureClass: error.failureClass)
+      let line = error.line?.evidence ?? departure(of: root)?.line
       // A count of changes says less than the error.
       candidate.cause.isLastResort = first.link != .named && linked.count > 1
       candidate.cause.last = [line?.time, stack.lastError(of: root)].compactMap { $0 }.max()
       candidate.quote(line?.text.isEmpty == false ? line : nil)
-      let reverts = Reverts(stack: stack, symptoms: symptoms)
+      let reverts = Reverts(stack: stack, error: error)
       let (held, trials) = (reverts.hold(of: first), reverts.trials(of: linked))
-      // A confirmed cause outranks the change, unless both point to the same service.
-      candidate.peer = first.isCoincidence ? nil : first.change.shown.service
       let needsOtherClients = held == .adoptedPassword || held == .protection
       if trials.isEmpty || held != nil && first.link == .named || needsOtherClients {
         candidate.advise(advice(on: first.change.shown, heldBy: held))
@@ -71,15 +71,14 @@ package struct SuspectedChanges: CauseSource {
       {
         UpgradedImages(stack: stack).describe(update, in: &candidate, as: nil)
       }
-      return candidate
-    }
+      return [candidate]
   }
 
   /// Whether the sources of updates speak for a new image: they blame it, or a server is down.
-  private func isLeftToUpdate(_ change: Difference.Change, _ symptoms: IncidentSymptoms) -> Bool {
-    guard change.shown.kind == .image, change.shown.service == symptoms.root,
-      let update = stack.update(of: symptoms.root),
-      let facts = ChangeFacts(update, beside: symptoms, in: stack)
+  private func isLeftToUpdate(_ change: Difference.Change, _ error: IncidentError) -> Bool {
+    guard change.shown.kind == .image, change.shown.service == error.root,
+      let update = stack.update(of: error.root),
+      let facts = ChangeFacts(update, beside: error, in: stack)
     else { return false }
     if case .linked = ChangeTable.row(for: facts).relation { return true }
     return facts.failure.hasDownServer
@@ -100,10 +99,10 @@ package struct SuspectedChanges: CauseSource {
     difference.departure.flatMap { $0.service == service ? $0 : nil }
   }
 
-  /// The changes that may concern the incident of a root, the likeliest first.
-  package func suspects(of root: String) -> [Suspect] {
+  /// The changes that may concern an error of a root, by default its first; the likeliest first.
+  package func suspects(of root: String, line: DecisiveLine? = nil) -> [Suspect] {
     guard !difference.changes.isEmpty,
-      let failure = FailureContext(of: root, in: stack)
+      let failure = FailureContext(of: root, line: line, in: stack)
     else { return [] }
     let all = difference.changes.prefix(ChangePolicy.maxChanges).map { ChangeFacts($0, failure) }
     let ranked = all.sorted { $1.precedence.lexicographicallyPrecedes($0.precedence) }
@@ -124,7 +123,7 @@ extension SuspectedChanges.Suspect {
   /// What a report shows; a new block is cited at the line that the error names.
   package var shown: RecentChange {
     var shown = change.shown
-    shown.matchesError = link == .named || link == .sameClass
+    shown.matchesError = link == .named || link == .known
     if shown.lines.allSatisfy(\.isAdded), shown.lines.contains(where: { $0.number == line }) {
       shown.namedLine = line
     }

@@ -12,12 +12,12 @@ import StackModel
 struct ComposeOutput: CauseSource {
   let stack: ObservedStack
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+  func candidates(besideIncidentsOf roots: [String]) -> [Candidate] {
     guard stack.evidence.engine.inspections.isEmpty, stack.evidence.failedBuild == nil else {
       return []
     }
     let decisive =
-      incidents.compactMap { stack.decisive[$0.root] }
+      roots.compactMap { stack.decisive[$0] }
       + stack.decisive.values.sorted { $0.service < $1.service }
 
     let lines =
@@ -25,9 +25,8 @@ struct ComposeOutput: CauseSource {
       + decisive.filter { $0.failureClass == .engine }.map(\.evidence)
     guard var candidate = lines.firstResult(ofRefusedStart) ?? lines.firstResult(candidate(of:))
     else { return [] }
-    if candidate.ground != .projectFiles { candidate.ground = .composeOutput }
-    candidate.link = .proof
-    candidate.cause.incident = incidents.first?.root
+    if candidate.link == nil { (candidate.ground, candidate.link) = (.composeOutput, .known) }
+    (candidate.provesFault, candidate.cause.incident) = (true, roots.first)
     return [candidate]
   }
 

@@ -13,9 +13,8 @@ struct FailedCommand: CauseSource {
 
   private static let findingID = "docker/command-failed"
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    let refusedStarts = incidents.map(\.root).compactMap(ofRefusedStart)
-    return refusedStarts + [ofOutput(among: incidents.map(\.root))].compactMap(\.self)
+  func candidates(besideIncidentsOf roots: [String]) -> [Candidate] {
+    roots.compactMap(ofRefusedStart) + [ofOutput(among: roots)].compactMap(\.self)
   }
 
   private func ofRefusedStart(of service: String) -> Candidate? {
@@ -93,7 +92,8 @@ struct FailedCommand: CauseSource {
   {
     let failureClass = advice?.rule.failureClass ?? .engine
     var candidate = Candidate(
-      .failedCommand, link: .proof, findingID, title, service: service, failureClass: failureClass)
+      .failedCommand, link: .known, findingID, title, service: service, failureClass: failureClass)
+    candidate.provesFault = true
     candidate.cause.id = FailureID.of(failureClass)
     candidate.cause.explanation = advice?.rule.explanation ?? ""
     candidate.rule = advice.flatMap(RuleAdvice.init)

@@ -12,8 +12,8 @@ import StackModel
 struct MissingDependencies: CauseSource {
   let stack: ObservedStack
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    incidents.compactMap { incident in ofOwnModule(in: incident.root) ?? ofPackage(in: incident) }
+  func candidates(for error: IncidentError) -> [Candidate] {
+    [ofOwnModule(in: error) ?? ofPackage(in: error)].compactMap(\.self)
   }
 
   /// The manifests that the build installs, or else all of the service; `requirements.txt` comes
@@ -31,24 +31,23 @@ struct MissingDependencies: CauseSource {
   }
 
   /// A Python module that no listed package provides, and that the project's files explain.
-  private func ofOwnModule(in service: String) -> Candidate? {
-    let errors = stack.errorLines(of: service).compactMap(StatedError.init)
+  private func ofOwnModule(in failure: IncidentError) -> Candidate? {
+    let service = failure.service
+    let errors = stack.lines(of: failure).compactMap(StatedError.init)
     let packages = stack.dependencies(of: service).map(\.name)
     for error in errors where error.kind == .pythonModule {
       if let failed = FailedImport(error.line.text), packages.contains(where: failed.isOf) {
         continue
       }
       guard let mismatch = ownModule(error.name, of: service).mismatch else { continue }
-      var candidate = stack.candidate(of: mismatch, in: service, quoting: error.line)
-      candidate.cause.incident = service
-      return candidate
+      return stack.candidate(of: mismatch, in: service, quoting: error.line)
     }
     return nil
   }
 
-  private func ofPackage(in incident: IncidentSymptoms) -> Candidate? {
-    guard let line = stack.decisive[incident.root], let failed = FailedImport(line.evidence.text),
-      incident.classes.contains(.moduleMissing) || stack.failing.contains(incident.root),
+  private func ofPackage(in error: IncidentError) -> Candidate? {
+    guard let line = error.line, let failed = FailedImport(line.evidence.text),
+      error.failureClass == .moduleMissing || error.isFirst && stack.failing.contains(error.root),
       failed.member == nil || !stack.isOfPublishedImage(line)
     else { return nil }
     let used = manifests(of: line.service, for: failed.ecosystem.name)

@@ -15,20 +15,18 @@ package struct OperatingCauses: CauseSource {
 
   package init(stack: ObservedStack) { self.stack = stack }
 
-  package func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    let standstills = Standstill.all(in: stack.evidence.engine, stack.model)
-    return incidents.compactMap { symptoms -> Candidate? in
-      let incident = MeasuredIncident(root: symptoms.root, stack)
-      let standstill = standstills.first {
-        $0.service.name == incident.root
-          || !$0.mayFollow && incident.members.contains($0.service.name)
-      }
-      var proven = standstill?.advised(in: stack.known)
-      if standstill?.mayFollow == false { proven?.link = .proof }
-      var candidate = proven ?? inferred(in: incident)
-      candidate?.cause.incident = incident.root
-      return candidate
+  package func candidates(for error: IncidentError) -> [Candidate] {
+    guard error.isFirst else { return [] }
+    let incident = MeasuredIncident(root: error.root, stack)
+    let standstill = Standstill.all(in: stack.evidence.engine, stack.model).first {
+      $0.service.name == incident.root || !$0.mayFollow && incident.members.contains($0.service.name)
     }
+    guard var candidate = standstill?.advised(in: stack.known) ?? inferred(in: incident) else { return [] }
+    // Clients time out or are refused when their server is stuck, or out of something.
+    let following = [nil, candidate.cause.failureClass, .peerUnreachable, .connectionRefused]
+    if !following.contains(error.failureClass) { candidate.link = .circumstance }
+    if standstill?.mayFollow == false { candidate.link = .observed }
+    return [candidate]
   }
 
   private func inferred(in incident: MeasuredIncident) -> Candidate? {
@@ -120,7 +118,7 @@ struct MeasuredIncident {
     services = (read.isEmpty ? [] : stack.model.reach(of: root)).reversed()
       .filter { !stack.clusterNodes.contains($0) }.flatMap { name in read.filter { $0.name == name }
       }
-    errors = members.compactMap { stack.decisive[$0] }.flatMap { [$0.evidence] + $0.also }
+    errors = members.flatMap(stack.currentErrors).flatMap { [$0.evidence] + $0.also }
       .map(\.text).joined(separator: "\n").lowercased()
   }
 

@@ -28,7 +28,7 @@ extension Candidate {
     confidence: Confidence = .confirmed
   ) {
     self.init(
-      .reading, link: .sameClass, fault.rawValue, title, service: service, confidence: confidence,
+      .reading, link: .known, fault.rawValue, title, service: service, confidence: confidence,
       failureClass: fault["class"].flatMap(FailureClass.init(rawValue:)))
     (cause.id, cause.facts) = (fault["cause"] ?? fault.rawValue, [observed])
     finding?.kind = .container

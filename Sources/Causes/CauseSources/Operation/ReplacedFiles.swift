@@ -18,26 +18,30 @@ struct ReplacedFiles: CauseSource {
     .limitReached, .settingInvalid, .settingMissing, .nameNotResolved, .connectionRefused,
   ]
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+  func candidates(for error: IncidentError) -> [Candidate] {
+    replaced.filter { container, mount, saved in
+      container.service == error.root && concerns(mount, saved: saved, error)
+    }.map { container, mount, _ in candidate(mount, of: container, isCause: true) }
+  }
+
+  func candidates(besideIncidentsOf roots: [String]) -> [Candidate] {
+    replaced.map { container, mount, _ in candidate(mount, of: container, isCause: false) }
+  }
+
+  private var replaced: [(ContainerInspection, ContainerMount, saved: Timestamp)] {
     stack.evidence.engine.checked.flatMap { container, check in
-      container.checkedMounts.compactMap { mount -> Candidate? in
-        guard let saved = check.paths[mount.destination]?.replaced else { return nil }
-        let incident = incidents.first { $0.root == container.service }
-        let isCause = incident.map { concerns(mount, saved: saved, $0) } ?? false
-        return candidate(mount, of: container, isCause: isCause)
+      container.checkedMounts.compactMap { mount in
+        check.paths[mount.destination]?.replaced.map { saved in (container, mount, saved) }
       }
     }
   }
 
-  /// Whether the failure is older than the edit, and names the file or can be ended by a setting.
-  private func concerns(_ mount: ContainerMount, saved: Timestamp, _ incident: IncidentSymptoms)
-    -> Bool
-  {
-    let since = stack.incidents.first { $0.root == incident.root }?.since
+  /// Whether the error is older than the edit, and names the file or can be ended by a setting.
+  private func concerns(_ mount: ContainerMount, saved: Timestamp, _ error: IncidentError) -> Bool {
+    let since = stack.incidents.first { $0.root == error.root }?.since
     guard let since, since < saved else { return false }
-    let line = stack.decisive[incident.root]?.evidence.text ?? ""
-    let isSettable = incident.classes.first.map(Self.settableClasses.contains) ?? false
-    return line.contains(mount.destination)
+    let isSettable = error.failureClass.map(Self.settableClasses.contains) ?? false
+    return error.line?.evidence.text.contains(mount.destination) == true
       || isSettable && ConfigurationFile.matches(mount.destination)
   }
 
@@ -48,11 +52,12 @@ struct ReplacedFiles: CauseSource {
     let title = "\(name) still has the old \(file)"
     let fact = "The file was replaced on the host, and a mount keeps the old file until a restart"
     var candidate = Candidate(
-      .notRecreated, title, link: isCause ? .sameClass : nil, service: name, confidence: .likely)
+      .notRecreated, title, link: isCause ? .known : nil, service: name, confidence: .likely)
     candidate.cause.facts = [fact]
     let holdsData = mount.isWritable && !ConfigurationFile.matches(mount.destination)
     candidate.advise(stack.advice.restart(name, toRead: file, mayHaveWritten: holdsData))
     let loss = candidate.remedy?.caution
+    guard !isCause else { return candidate }
     candidate.risk = Risk(
       pending: candidate.cause.id, "\(title). \(fact)." + (loss.map { " " + $0 } ?? ""),
       command: holdsData ? nil : stack.advice.compose(["restart", "--no-deps", name]))

@@ -16,12 +16,8 @@ struct ClosedFolders: CauseSource {
 
   private static let dataFolders: [String] = BuiltInPatterns.words("setup/written-folders")
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    incidents.compactMap { incident in
-      var candidate = stack.decisive[incident.root].flatMap(candidate)
-      candidate?.cause.incident = incident.root
-      return candidate
-    }
+  func candidates(for error: IncidentError) -> [Candidate] {
+    [error.line.flatMap(candidate)].compactMap(\.self)
   }
 
   private func candidate(for line: DecisiveLine) -> Candidate? {

@@ -15,23 +15,19 @@ struct ExitedServers: CauseSource {
   private static let maxSeconds: Double = 3
   private static let usageLines: Int = 200
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    let timelines = incidents.isEmpty ? [:] : stack.evidence.engine.timelines
-    return incidents.filter { incident in !stack.clusterNodes.contains(incident.root) }.compactMap {
-      incident in
-      var candidate = servicesAndStoppedPeers(of: incident).firstResult { name in
-        timelines[name].flatMap { timeline in self.candidate(for: name, timeline) }
-      }
-      candidate?.cause.incident = incident.root
-      return candidate
+  func candidates(for error: IncidentError) -> [Candidate] {
+    guard error.isFirst, !stack.clusterNodes.contains(error.root) else { return [] }
+    let timelines = stack.evidence.engine.timelines
+    let candidate = servicesAndStoppedPeers(of: error).firstResult { name in
+      timelines[name].flatMap { timeline in self.candidate(for: name, timeline) }
     }
+    return [candidate].compactMap(\.self)
   }
 
   /// A server that looks like a finished job belongs to no incident, but its clients miss it.
-  private func servicesAndStoppedPeers(of incident: IncidentSymptoms) -> [String] {
-    let refusal = stack.findings.finding(
-      "container/peer-not-running", about: .service(incident.root))
-    return incident.services.union(refusal?.values["service"] ?? []).sorted()
+  private func servicesAndStoppedPeers(of error: IncidentError) -> [String] {
+    let refusal = stack.findings.finding("container/peer-not-running", about: .service(error.root))
+    return Set([error.root, error.suspect ?? error.root] + (refusal?.values["service"] ?? [])).sorted()
   }
 
   private func candidate(for name: String, _ timeline: ContainerTimeline) -> Candidate? {
@@ -64,7 +60,7 @@ struct ExitedServers: CauseSource {
       isLooping || isSeenToEnd || seconds ?? .infinity <= Self.maxSeconds
     else { return nil }
     var candidate = stack.candidate(of: server.withoutReason, in: name, quoting: nil)
-    candidate.ground = .earlyExit
+    (candidate.ground, candidate.link) = (.earlyExit, .known)
     return candidate
   }
 }

@@ -14,12 +14,11 @@ struct MissingEnvironment: CauseSource {
   /// A server says this only when it has no data.
   private static let uninitialised = ["postgres/password-not-set", "mariadb/password-not-set"]
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    stack.workspace?.setup == nil
-      ? []
-      : incidents.prefix(4).compactMap { incident in
-        candidate(for: incident) ?? openedFile(in: incident)
-      }
+  func candidates(for error: IncidentError) -> [Candidate] {
+    guard stack.workspace?.setup != nil, let line = error.line,
+      let service = stack.model.service(named: line.service)
+    else { return [] }
+    return [candidate(for: service, line, error) ?? openedFile(of: service, line)].compactMap(\.self)
   }
 
   /// The files for a project that Compose refuses without them; nil if they would change nothing.
@@ -31,11 +30,8 @@ struct MissingEnvironment: CauseSource {
     return isUnset ? correction : nil
   }
 
-  private func candidate(for incident: IncidentSymptoms) -> Candidate? {
-    guard let service = stack.model.service(named: incident.root),
-      let line = stack.decisive[incident.root]
-    else { return nil }
-    let missed = missedVariables(of: service, in: line, incident)
+  private func candidate(for service: ComposeService, _ line: DecisiveLine, _ error: IncidentError) -> Candidate? {
+    let missed = missedVariables(of: service, in: line, error)
     let sources = missed.flatMap { name in service[environment: name]?.variables.map(\.name) ?? [] }
     guard !missed.isEmpty, let draft = draft(named: missed + sources),
       let after = draft.draftedStack.service(named: service.name),
@@ -55,10 +51,8 @@ struct MissingEnvironment: CauseSource {
   }
 
   /// The `.env` that a program opens itself, in the project folder that it mounts.
-  private func openedFile(in incident: IncidentSymptoms) -> Candidate? {
-    guard let service = stack.model.service(named: incident.root),
-      let line = stack.decisive[incident.root],
-      line.failureClass == .fileMissing, let path = stack.model.project.environmentFiles.last,
+  private func openedFile(of service: ComposeService, _ line: DecisiveLine) -> Candidate? {
+    guard line.failureClass == .fileMissing, let path = stack.model.project.environmentFiles.last,
       stack.evidence.readFile(path) == nil,
       let mount = service.volumes.first(where: { mount in mount.projectSource == "" })
     else { return nil }
@@ -78,18 +72,18 @@ struct MissingEnvironment: CauseSource {
 
   /// The names in the error, or a server's passwords, for which the service has no value.
   private func missedVariables(
-    of service: ComposeService, in line: DecisiveLine, _ incident: IncidentSymptoms
+    of service: ComposeService, in line: DecisiveLine, _ error: IncidentError
   ) -> [String] {
     var names: [String] = []
     if isUninitialised(service.name) {
       names = service.product?.passwordVariables ?? []
-    } else if incident.classes.contains(.settingMissing) || line.evidence.text.contains("KeyError")
+    } else if error.failureClass == .settingMissing || line.evidence.text.contains("KeyError")
     {
       let words = line.evidence.text.split { character in !character.isAlphanumeric(or: "_") }.map(
         String.init)
       names =
         words.filter { word in word == word.uppercased() }
-        + incident.objects.map { name in name.uppercased() }
+        + error.objects.map { name in name.uppercased() }
     }
     return names.distinct().filter { name in service[environment: name]?.value.isEmpty != false }
   }

@@ -13,38 +13,30 @@ import StackModel
 struct MissingTables: CauseSource {
   let stack: ObservedStack
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    guard let migrations = stack.workspace?.setup?.migrations else { return [] }
-    return incidents.compactMap { incident in
-      // The database is the root where its client only passes the message on.
-      let clients = migrations.keys.filter { client in
-        stack.model.dependencies(of: client).contains(incident.root)
-          && stack.decisive[client] != nil
-      }
-      let service =
-        migrations[incident.root] == nil && clients.count == 1 ? clients[0] : incident.root
-      guard let migration = migrations[service], let line = stack.decisive[incident.root],
-        let name = statedTable(in: line) ?? tableOfDatabase(behind: line)
-      else { return nil }
-      let table = name.isEmpty ? "its tables" : "the table \(name)"
-      var candidate = Candidate(
-        .setup, link: .named, "failure/database-not-prepared", "No migration has created \(table)",
-        service: service, confidence: .likely, failureClass: .databaseNotPrepared)
-      candidate.cause.objects = line.objects
-      candidate.cause.incident = incident.root
-      candidate.quote(line.evidence)
-      if stack.findings.finding(candidate.cause.id, about: .service(service)) != nil {
-        candidate.finding = nil
-      }
-      let databases = stack.model.dependencies(of: service).filter { name in
-        stack.model.service(named: name)?.product?.isDatabase == true
-      }
-      candidate.advise(
-        Remedy(
-          migration, of: service, database: databases.count == 1 ? databases.first : nil,
-          isRunning: isRunning(service), in: stack.known))
-      return candidate
+  func candidates(for error: IncidentError) -> [Candidate] {
+    guard let migrations = stack.workspace?.setup?.migrations, let line = error.line else { return [] }
+    // The database is the root where its client only passes the message on.
+    let clients = migrations.keys.filter { client in
+      stack.model.dependencies(of: client).contains(line.service) && stack.decisive[client] != nil
     }
+    let service = migrations[line.service] == nil && clients.count == 1 ? clients[0] : line.service
+    guard let migration = migrations[service],
+      let name = statedTable(in: line) ?? tableOfDatabase(behind: line)
+    else { return [] }
+    let table = name.isEmpty ? "its tables" : "the table \(name)"
+    var candidate = Candidate(
+      .setup, link: .named, "failure/database-not-prepared", "No migration has created \(table)",
+      service: service, confidence: .likely, failureClass: .databaseNotPrepared)
+    candidate.cause.objects = line.objects
+    candidate.quote(line.evidence)
+    let databases = stack.model.dependencies(of: service).filter { name in
+      stack.model.service(named: name)?.product?.isDatabase == true
+    }
+    candidate.advise(
+      Remedy(
+        migration, of: service, database: databases.count == 1 ? databases.first : nil,
+        isRunning: isRunning(service), in: stack.known))
+    return [candidate]
   }
 
   private func statedTable(in line: DecisiveLine) -> String? {

@@ -16,21 +16,17 @@ struct SkippedInitScripts: CauseSource {
   private static let deletingWords: Set<String> = Set(
     BuiltInPatterns.words("setup/deleting-statements"))
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    incidents.compactMap { incident in
-      guard let line = stack.decisive[incident.root], let error = StatedError(line.evidence),
-        error.kind == .table,
-        let table = error.name.lowercased().split(separator: ".").last.map(String.init)
-      else { return nil }
-      let names = [incident.root] + stack.model.dependencies(of: incident.root).sorted()
-      var candidate = names.compactMap(stack.model.service(named:)).firstResult { server in
-        self.candidate(creating: table, in: server)
-      }
-      candidate?.cause.incident = incident.root
-      candidate?.cause.objects = line.objects
-      candidate?.quote(line.evidence)
-      return candidate
+  func candidates(for error: IncidentError) -> [Candidate] {
+    guard let line = error.line, let stated = StatedError(line.evidence), stated.kind == .table,
+      let table = stated.name.lowercased().split(separator: ".").last.map(String.init)
+    else { return [] }
+    let names = [line.service] + stack.model.dependencies(of: line.service).sorted()
+    var candidate = names.compactMap(stack.model.service(named:)).firstResult { server in
+      self.candidate(creating: table, in: server)
     }
+    candidate?.cause.objects = line.objects
+    candidate?.quote(line.evidence)
+    return [candidate].compactMap(\.self)
   }
 
   private func candidate(creating table: String, in server: ComposeService) -> Candidate? {

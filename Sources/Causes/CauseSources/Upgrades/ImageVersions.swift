@@ -11,15 +11,11 @@ import StackModel
 struct ImageVersions: CauseSource {
   let stack: ObservedStack
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    incidents.compactMap { incident in
-      guard let line = stack.decisive[incident.root] else { return nil }
-      var candidate = stated(in: line) ?? bug(at: line, incident)
-      candidate?.cause.incident = incident.root
-      candidate?.cause.objects = line.objects
-      candidate?.quote(line.evidence)
-      return candidate
-    }
+  func candidates(for error: IncidentError) -> [Candidate] {
+    guard let line = error.line, var candidate = stated(in: line) ?? bug(at: line, error) else { return [] }
+    candidate.cause.objects = line.objects
+    candidate.quote(line.evidence)
+    return [candidate]
   }
 
   private func stated(in line: DecisiveLine) -> Candidate? {
@@ -39,7 +35,7 @@ struct ImageVersions: CauseSource {
       "The version is \(versions.running), and "
       + (versions.isOfData ? "the data is of \(versions.needed)" : "\(versions.needed) is needed")
     var candidate = Candidate(
-      .imageVersion, link: .named, FailureID.of(kind), title, service: name, confidence: .likely,
+      .imageVersion, link: .known, FailureID.of(kind), title, service: name, confidence: .likely,
       failureClass: kind)
     candidate.hasGeneralAdvice = tagged.isEmpty
     if isOfImage {
@@ -53,16 +49,16 @@ struct ImageVersions: CauseSource {
     return candidate
   }
 
-  private func bug(at line: DecisiveLine, _ incident: IncidentSymptoms) -> Candidate? {
+  private func bug(at line: DecisiveLine, _ error: IncidentError) -> Candidate? {
     let trace = stack.trace(of: line)
     let isBug =
       trace?.isMistakeInCode == true || FailedImport(line.evidence.text)?.member != nil
       || stack.findings.finding(FailureID.of(.programBug), about: .service(line.service)) != nil
     guard isBug, stack.failing.contains(line.service), stack.isOfPublishedImage(line),
-      incident.classes.allSatisfy(\.mayLieInSource), line.places.first?.isWrong != true
+      error.failureClass?.mayLieInSource != false, line.places.first?.isWrong != true
     else { return nil }
     var candidate = Candidate(
-      .imageVersion, link: .named, FailureID.of(.programBug),
+      .imageVersion, link: .restatement, FailureID.of(.programBug),
       "The error is in the code of the published image",
       service: line.service, confidence: .likely, failureClass: .programBug)
     candidate.cause.isLastResort = true

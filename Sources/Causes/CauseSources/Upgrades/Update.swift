@@ -76,9 +76,11 @@ extension ObservedStack {
     // At a first start, an older image of the same name is that of another project.
     let isReplacement =
       container.labels["com.docker.compose.replace"] != nil || history.isFormerKnown == true
+    // `docker tag` renews the time of an image, which a running container has had all along.
+    let isTagged = container.created.map { created in history.arrived > created } ?? false
     guard
-      history.hasOlderData || history.isFormerKnown == true
-        || history.former != nil && isReplacement
+      history.isFormerKnown == true
+        || !isTagged && (history.hasOlderData || history.former != nil && isReplacement)
     else { return nil }
     var update = Update(service: container.service, since: container.created)
     update.image = Update.Image(

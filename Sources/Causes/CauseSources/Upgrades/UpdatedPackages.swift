@@ -11,25 +11,22 @@ import StackModel
 struct UpdatedPackages: CauseSource {
   let stack: ObservedStack
 
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    let ofIncidents = incidents.compactMap { symptoms -> Candidate? in
-      guard let update = stack.update(of: symptoms.root), let rebuild = update.rebuild,
-        !rebuild.hasFailed, let facts = ChangeFacts(update, beside: symptoms, in: stack)
-      else { return nil }
-      switch ChangeTable.row(for: facts).relation {
-      case .unrelated: return nil
-      case .hint: return note(on: update, rebuild)
-      case .linked(let link):
-        var candidate = candidate(update, rebuild, link: link, facts)
-        candidate.cause.incident = symptoms.root
-        candidate.cause.failureClass = symptoms.classes.first
-        return candidate
-      }
+  func candidates(for error: IncidentError) -> [Candidate] {
+    guard error.isFirst, let update = stack.update(of: error.root), let rebuild = update.rebuild,
+      !rebuild.hasFailed, let facts = ChangeFacts(update, beside: error, in: stack)
+    else { return [] }
+    switch ChangeTable.row(for: facts).relation {
+    case .unrelated: return []
+    case .hint: return [note(on: update, rebuild)].compactMap(\.self)
+    case .linked(let link):
+      var candidate = candidate(update, rebuild, link: link, facts)
+      candidate.cause.failureClass = error.failureClass
+      return [candidate]
     }
-    let working = stack.activities.keys.sorted().filter { name in
-      !incidents.contains { symptoms in symptoms.services.contains(name) }
-    }
-    return ofIncidents + working.compactMap(noteOnRefusals)
+  }
+
+  func candidates(besideIncidentsOf roots: [String]) -> [Candidate] {
+    stack.activities.keys.sorted().filter { name in !roots.contains(name) }.compactMap(noteOnRefusals)
   }
 
   private func candidate(
@@ -57,7 +54,6 @@ struct UpdatedPackages: CauseSource {
     candidate.cause.facts = sentences
     candidate.cause.last = stack.lastError(of: name)
     candidate.cause.objects = suspects.map(\.name)
-    candidate.peer = name
     let departure = stack.difference.departure.flatMap { $0.service == name ? $0.line : nil }
     candidate.quote(stack.decisive[name]?.evidence ?? departure)
     candidate.repair = .corrected(pin(suspects, of: name), service: name)

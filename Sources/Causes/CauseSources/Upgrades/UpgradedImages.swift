@@ -15,33 +15,33 @@ package struct UpgradedImages: CauseSource {
 
   package init(stack: ObservedStack) { self.stack = stack }
 
-  package func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    incidents.compactMap { symptoms in
-      let (root, line) = (symptoms.root, stack.decisive[symptoms.root])
-      guard line?.places.first?.replacement == nil else { return nil }
-      // A client logs what its upgraded server no longer accepts.
-      let isOfServer = [.protocolMismatch, .dataVersion].contains(symptoms.classes.first)
-      let services = [root] + (isOfServer ? stack.model.dependencies(of: root).sorted() : [])
-      return services.firstResult { service -> Candidate? in
-        guard let update = stack.update(of: service), update.image != nil,
-          let facts = ChangeFacts(update, beside: symptoms, in: stack),
-          case .linked(let link) = ChangeTable.row(for: facts).relation
-        else { return nil }
-        var candidate = Candidate(.upgraded, "", link: link, service: service, confidence: .likely)
-        describe(update, in: &candidate, as: service == root ? facts : nil)
-        candidate.cause.incident = root
-        candidate.cause.failureClass = symptoms.classes.first
-        candidate.cause.last = stack.lastError(of: service)
-        candidate.cause.imageNote =
-          candidate.namesBothVersions
-          ? "this tag now points to a different version" : "this image is newer than the service"
-        candidate.cause.objects = line?.objects ?? []
-        candidate.quote(line?.evidence)
-        let setting = line?.places.first { $0.isWrong }?.location
-        candidate.advise(advice(on: update.image, of: service, adapting: setting))
-        return candidate
-      }
-    }
+  package func candidates(for error: IncidentError) -> [Candidate] {
+    guard error.isFirst, error.line?.places.first?.replacement == nil else { return [] }
+    // A client logs what its upgraded server no longer accepts.
+    let isOfServer = [.protocolMismatch, .dataVersion].contains(error.failureClass)
+    let servers = isOfServer ? stack.model.dependencies(of: error.root).sorted() : []
+    return [([error.root] + servers).firstResult { candidate(of: $0, for: error) }].compactMap(\.self)
+  }
+
+  private func candidate(of service: String, for error: IncidentError) -> Candidate? {
+    guard let update = stack.update(of: service), let image = update.image,
+      let facts = ChangeFacts(update, beside: error, in: stack),
+      case .linked(let link) = ChangeTable.row(for: facts).relation
+    else { return nil }
+    // The table has seen that another version can fail in this way.
+    let isKnown = image.from != nil && error.failureClass != nil || error.failureClass == .settingInvalid
+    var candidate = Candidate(
+      .upgraded, "", link: isKnown ? .known : link, service: service, confidence: .likely,
+      failureClass: error.failureClass)
+    describe(update, in: &candidate, as: service == error.root ? facts : nil)
+    candidate.cause.last = stack.lastError(of: service)
+    candidate.cause.imageNote =
+      image.from != nil ? "this tag now points to a different version" : "this image is newer than the service"
+    candidate.cause.objects = error.line?.objects ?? []
+    candidate.quote(error.line?.evidence)
+    let setting = error.line?.places.first { $0.isWrong }?.location
+    candidate.advise(advice(on: image, of: service, adapting: setting))
+    return candidate
   }
 
   /// Gives a cause the versions of an image, the time of its arrival and the address of its releases.
@@ -56,7 +56,6 @@ package struct UpgradedImages: CauseSource {
     if let from = image.from {
       let versions =
         from == image.to ? "to another build of \(from)" : "from \(from) to \(image.to)"
-      candidate.namesBothVersions = true
       candidate.cause.title = "The update \(versions) broke it"
       if let facts, facts.hasFailingWorkWorked || facts.hasCrashed && image.hasFormerRun {
         candidate.cause.title = "\(update.service) \(facts.state) since its update \(versions)"

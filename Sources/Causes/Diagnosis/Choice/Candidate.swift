@@ -1,47 +1,49 @@
 package import Basics
 package import Findings
 
-/// Proposes causes from one kind of fact; `CauseTable` chooses among the proposals of all sources.
+/// Proposes causes from one kind of fact; `CauseChoice` chooses among the proposals of all sources.
 package protocol CauseSource {
-  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate]
+  /// The explanations of one error.
+  func candidates(for error: IncidentError) -> [Candidate]
+  /// What needs no error of a container: a command that has failed, an obstacle to a start, and risks.
+  func candidates(besideIncidentsOf roots: [String]) -> [Candidate]
 }
 
-/// What the failures of one incident show, so that a source can link its facts to them.
-package struct IncidentSymptoms {
-  package let root: String
-  /// The classes of its known errors, the most telling first.
-  package let classes: [FailureClass]
-  /// The hosts, ports, paths and settings that those errors name.
-  package let objects: [String]
-  /// The services to which they point, with the root.
-  package let services: Set<String>
+extension CauseSource {
+  package func candidates(for error: IncidentError) -> [Candidate] { [] }
+  package func candidates(besideIncidentsOf roots: [String]) -> [Candidate] { [] }
 }
 
-/// A cause that one source proposes.
+/// An explanation that one source proposes for one error.
 package struct Candidate {
-  /// What connects a cause with a symptom; the raw value is the wording of `--explain`.
-  package enum Link: String, Sendable {
-    /// The only link that needs no failing service.
-    case proof = "what was observed is itself the failure"
-    case named = "the failing run names it"
-    case sameClass = "the failing run shows its class"
-    case brokenConnection = "a connection of the failing service cannot work"
-    case followsChange = "the failure began after it, where all had worked"
+  /// What connects an explanation with its error, the weakest first; `--explain` prints the raw value.
+  package enum Link: String, CaseIterable, Comparable, Sendable {
+    case restatement = "none: it only restates the error"
+    case circumstance = "circumstance: a connection cannot work, or an edit came just before"
+    case known = "known: a rule matches the error"
+    case named = "named: the error names it"
+    case observed = "observed: a check, a reading or an API shows the failure itself"
+
+    package static func < (left: Link, right: Link) -> Bool {
+      allCases.firstIndex(of: left) ?? 0 < allCases.firstIndex(of: right) ?? 0
+    }
   }
 
-  /// Selects the row of the table.
+  /// Its place in the list that breaks ties.
   package var ground: CauseGround
-  /// Nil if nothing connects it with a symptom; it is then a risk at most.
+  /// Nil if nothing connects it with an error; it is then a risk at most.
   package var link: Link?
   /// Without an incident of its own, it belongs to that of its service.
   package var cause: FoundCause
+  /// The error that it explains; nil for a failure without a line.
+  @Indirect package var error: DecisiveLine?
+  /// Whether its evidence is a failure by itself, so that it needs no failing service.
+  package var provesFault: Bool = false
   @Indirect package var repair: Repair?
   /// The rule for its error, where that error is not in the log of a container.
   @Indirect package var rule: RuleAdvice?
   /// Whether its repair is the same for many errors, so that the rule for this one says more.
   package var hasGeneralAdvice: Bool = false
-  /// Whether its title has the versions before and after an update, which no cause file knows.
-  package var namesBothVersions: Bool = false
   /// The finding that a report lists only if the candidate is chosen.
   @Indirect package var finding: Finding?
   /// What a report lists if the candidate is not chosen.
@@ -50,8 +52,8 @@ package struct Candidate {
   package var peer: String?
   /// Whether the evidence names the service at fault.
   package var isServiceCertain: Bool = false
-  /// The ids of the causes that follow from it or only state its class.
-  var explains: Set<String> = []
+  /// The ids of the causes that follow from it; nil if any other error of its incident may.
+  package var consequences: Set<String>?
   /// The findings of its incident, where a cause file describes it.
   @Indirect var text: PassageContext?
 
@@ -59,9 +61,20 @@ package struct Candidate {
     (self.ground, self.link, self.cause) = (ground, link, cause)
   }
 
+  var needsIncident: Bool { link != .observed && !provesFault }
+
+  /// Whether a rule or a cause file proposes it.
+  var isOfFile: Bool { [.causeFile, .ruleWithFix, .failureClass, .crash, .possible].contains(ground) }
+
   /// The supporting findings that are warnings or errors.
   var complaints: [Finding] {
     (text?.findings(cause.supporting) ?? []).filter { $0.severity >= .warning }
+  }
+
+  /// Whether it rests on a wrong value in the files as they are now.
+  var restsOnFiles: Bool {
+    [.mismatch, .projectFiles, .projectLine].contains(ground)
+      || complaints.contains { $0.kind == .compose }
   }
 
   /// The remedy that the source has written itself.

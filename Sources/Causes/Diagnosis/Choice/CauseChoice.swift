@@ -1,58 +1,56 @@
-/// The result of `CauseTable`: the chosen candidates, and why each other one was passed over.
+import Findings
+
+/// Chooses the causes: the stronger link wins, and the order of the grounds breaks ties.
 struct CauseChoice {
-  /// In the order of the rows.
+  /// The best first.
   private(set) var chosen: [Candidate] = []
   private(set) var passedOver: [(candidate: Candidate, reason: String)] = []
 
-  /// Applies the rows from the last to the first, each to the candidates that still stand.
-  ///
-  /// Candidates of one ground keep the order of their source.
+  /// Candidates of one link and ground keep their order, which is that of their errors.
   init(among candidates: [Candidate] = [], isIgnored: (FoundCause) -> Bool = { _ in false }) {
-    let ordered = CauseGround.allCases.flatMap { ground in
-      candidates.filter { $0.ground == ground }
-    }
     let isRefused = candidates.contains { $0.ground == .refusedFiles && !isIgnored($0.cause) }
-    for var candidate in ordered.reversed() {
-      let row = CauseTable.row(candidate.ground)
-      let better = chosen.first {
-        $0.cause.isAccepted && Self.compete(candidate, $0) && row.yields(candidate, $0)
-      }
+    var linked: [Candidate] = []
+    for var candidate in candidates.sorted(by: Self.ranksHigher) {
       if isIgnored(candidate.cause) {
         candidate.risk = nil
-        pass(candidate, "it is ignored on request")
+        passedOver.append((candidate, "it is ignored on request"))
       } else if isRefused, candidate.ground.needsAcceptedFiles {
         candidate.risk = nil
-        pass(candidate, "compose refuses the files")
-      } else if let better {
-        if !row.staysRisk { candidate.risk = nil }
-        pass(candidate, "it gives way to \(better.cause.id)")
+        passedOver.append((candidate, "compose refuses the files"))
       } else if candidate.link == nil {
-        pass(candidate, "nothing links it to a symptom")
-      } else if candidate.cause.incident == nil, candidate.link != .proof {
-        pass(candidate, "its service does not fail")
+        passedOver.append((candidate, "nothing links it to an error"))
+      } else if candidate.cause.incident == nil, candidate.needsIncident {
+        passedOver.append((candidate, "its service does not fail"))
       } else {
-        choose(candidate, by: row)
+        linked.append(candidate)
       }
     }
+    for index in linked.indices {
+      let rivals = linked.indices.filter { other in
+        other != index && linked[other].cause.isAccepted && Self.compete(linked[index], linked[other])
+      }
+      judge(
+        linked[index], beside: rivals.map { linked[$0] },
+        lower: rivals.filter { $0 > index }.map { linked[$0] })
+    }
   }
 
-  private mutating func pass(_ candidate: Candidate, _ reason: String) {
-    passedOver.insert((candidate, reason), at: 0)
+  private static func ranksHigher(_ one: Candidate, _ other: Candidate) -> Bool {
+    (other.link ?? .restatement, one.ground) < (one.link ?? .restatement, other.ground)
   }
 
-  private mutating func choose(_ candidate: Candidate, by row: CauseRow) {
-    let isReplaced = { Self.compete(candidate, $0) && row.replaces(candidate, $0) }
-    let replaced = chosen.filter(isReplaced)
-    var winner = candidate
-    if let first = replaced.first(where: {
-      $0.cause.isAccepted || $0.cause.id == candidate.cause.id
-    }) {
-      row.inherit(&winner, first)
+  private mutating func judge(_ own: Candidate, beside rivals: [Candidate], lower: [Candidate]) {
+    for rule in Precedence.all where rule.grounds.contains(own.ground) {
+      guard let other = lower.first(where: { rule.holds(own, $0) }) else { continue }
+      return passedOver.append((own, "it gives way to \(other.cause.id): \(rule.reason)"))
     }
-    for other in replaced.reversed() {
-      pass(other, "\(winner.cause.id) [\(winner.ground.rawValue)] replaces it")
+    if let earlier = rivals.first(where: { own.isOfFile && $0.isOfFile && $0.leads(to: own) }) {
+      passedOver.append((own, "it follows from \(earlier.cause.id)"))
+    } else if let better = chosen.first(where: { Self.compete($0, own) && $0.accounts(for: own) }) {
+      passedOver.append((own, "\(better.cause.id) [\(better.ground.rawValue)] replaces it"))
+    } else {
+      chosen.append(own.completed(by: rivals.filter(own.isOfSameError)))
     }
-    chosen = [winner] + chosen.filter { !isReplaced($0) }
   }
 
   /// Whether two candidates may be about the same fault.
@@ -61,12 +59,16 @@ struct CauseChoice {
   /// open repair, any other remedy would start nodes or clients too early.
   private static func compete(_ one: Candidate, _ other: Candidate) -> Bool {
     one.cause.incident == other.cause.incident || one.ground == .openRepair
-      || [one, other].allSatisfy { $0.isOfFile && $0.link == .proof }
+      || [one, other].allSatisfy { $0.isOfFile && $0.provesFault }
   }
 
-  /// The risks of the candidates that were passed over.
+  /// The risks of the candidates that were passed over, unless a cause says the same.
   var risks: [Risk] {
-    passedOver.compactMap(\.candidate.risk)
+    // A new container is no advice while the files are still wrong.
+    let told = chosen + passedOver.map(\.candidate).filter { $0.ground == .pendingEdit && $0.link != nil }
+    return passedOver.map(\.candidate).filter { other in
+      !told.contains { $0.cause.id == other.cause.id && $0.cause.service == other.cause.service }
+    }.compactMap(\.risk)
   }
 
   /// The choice in each incident for which a cause was proposed; empty if there is none.
@@ -81,7 +83,8 @@ struct CauseChoice {
       guard cause.id == id, seen.insert(cause.incident).inserted else { return [] }
       let facts: [(name: String, values: [String?])] = [
         ("incident", [cause.incident]), ("confidence", [cause.confidence.rawValue]),
-        ("link", [own.link?.rawValue]), ("evidence", cause.supporting),
+        ("error", [own.error?.evidence.location]), ("link", [own.link?.rawValue]),
+        ("evidence", cause.supporting),
         ("expected but not found", cause.absent),
       ]
       let others = all.indices.filter { $0 != index && Self.compete(own, all[$0].0) }
@@ -89,5 +92,32 @@ struct CauseChoice {
         + facts.flatMap { fact in fact.values.compactMap { $0.map { "  \(fact.name): \($0)" } } }
         + others.map { "  " + line(all[$0].0, all[$0].1) }
     }
+  }
+}
+
+extension Candidate {
+  /// A failure without a line may be the same as any error of its incident.
+  fileprivate func isOfSameError(as other: Candidate) -> Bool {
+    error == nil || other.error == nil || error?.id == other.error?.id
+  }
+
+  fileprivate func leads(to other: Candidate) -> Bool {
+    consequences?.contains(other.cause.id) == true && other.consequences?.contains(cause.id) != true
+  }
+
+  /// Whether a candidate that ranks lower is no further fault of the incident.
+  fileprivate func accounts(for other: Candidate) -> Bool {
+    // Every obstacle has to go before a start succeeds.
+    if ground == .noContainer, other.ground == .noContainer { return false }
+    guard cause.isAccepted || other.ground != .possible else { return false }
+    guard let consequences, other.isOfFile, other.text != nil else { return true }
+    if !isOfFile, consequences.contains(other.cause.id) { return true }
+    guard other.cause.isAccepted else { return !isOfFile }
+    let lines = other.complaints
+    let hasOnlySameLines =
+      !lines.isEmpty
+      && lines.allSatisfy { line in line.kind == .log && cause.supporting.contains(line.id) }
+    return hasOnlySameLines || other.ground == .crash || other.cause.isLastResort && !cause.isLastResort
+      || error != nil && error?.id == other.error?.id && !other.isBackedByStack
   }
 }

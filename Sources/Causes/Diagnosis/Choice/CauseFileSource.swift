@@ -14,12 +14,13 @@ struct CauseFileSource {
 
   private func candidate(_ match: FoundCause) -> Candidate {
     let (link, file) = (matched.link(of: match), library.cause(match.id))
-    let scored = link == nil || link == .proof ? match : inIncident(match)
-    var candidate = Candidate(.possible, link: link, scored)
+    let scored = link == nil || link == .observed ? match : inIncident(match)
+    var candidate = Candidate(.possible, link: link.map { _ in .restatement }, scored)
+    candidate.provesFault = link == .observed
     (candidate.text, candidate.isServiceCertain) = (matched.text, scored.service != nil)
-    candidate.explains = Set(library.downstream(of: scored.id).map(\.id))
+    candidate.consequences = Set(library.downstream(of: scored.id).map(\.id))
     // Without a failing service, it is where its findings want a setting changed.
-    let fixes = matched.text.findings(link == .proof ? file?.remedy?.fixesOf ?? [] : [])
+    let fixes = matched.text.findings(candidate.provesFault ? file?.remedy?.fixesOf ?? [] : [])
     let wanted = fixes.flatMap(\.fixes).map(\.service).first { !$0.isEmpty }
     let service = scored.service ?? wanted ?? service(of: scored)
     candidate.cause.service = service
@@ -27,10 +28,20 @@ struct CauseFileSource {
       candidate.repair = file?.remedy.map { .planned($0, scored, matched.text) }
     }
     guard scored.isAccepted else { return candidate }
-    candidate.ground =
-      file?.isOpenRepair == true ? .openRepair : scored.isLastResort ? .lastResort : .causeFile
+    let (ground, strength) = Self.rank(of: candidate, isOpenRepair: file?.isOpenRepair == true)
+    (candidate.ground, candidate.link) = (ground, link.map { _ in strength })
+    if ground == .openRepair { candidate.consequences = nil }
     candidate.cause.incident = (scored.incident ?? service).map(scope.base.health.root)
+    candidate.error = ErrorLookup(base: scope.base).error(of: candidate.cause, evidence(of: scored))
     return candidate
+  }
+
+  private static func rank(of accepted: Candidate, isOpenRepair: Bool) -> (CauseGround, Candidate.Link) {
+    if isOpenRepair { return (.openRepair, .observed) }
+    guard accepted.cause.isLastResort else { return (.causeFile, .known) }
+    if accepted.cause.failureClass == .programBug { return (.crash, .restatement) }
+    let hasFix = accepted.complaints.contains { $0.values["fix"] != nil && $0.values["usual-fix"] == nil }
+    return hasFix ? (.ruleWithFix, .known) : (.failureClass, .restatement)
   }
 
   private func evidence(of cause: FoundCause) -> [Finding] { matched.evidence(of: cause) }

@@ -15,27 +15,27 @@ struct RuleAdviceLookup {
     if isOfRule, candidate.isOfFile {
       let findings = candidate.text?.findings(cause.supporting) ?? []
       return findings.firstResult { RuleAdvice(values: $0.values, meaning: $0.proves) }
-        ?? advice(forLineOf: cause.incident)?.rule ?? ofUnexplainedConnection(cause)
+        ?? advice(for: candidate.error ?? base.decisive[cause.incident ?? ""])?.rule ?? ofUnexplainedConnection(cause)
     }
     guard isGeneral(candidate) else { return nil }
     let replaced = choice.passedOver.map(\.candidate).filter { other in
-      other.cause.incident == cause.incident
+      other.cause.incident == cause.incident && other.error?.id == candidate.error?.id
     }
     return replaced.firstResult(\.rule) ?? ofDecisiveLine(behind: candidate)
   }
 
   /// The possible cause of an error that no other explains, if a signature has advice for it.
   func lead(for root: String) -> DiagnosedCause? {
-    guard let (found, rule) = advice(forLineOf: root), found.family != "failure" else { return nil }
+    guard let (found, rule) = advice(for: base.decisive[root]), found.family != "failure" else { return nil }
     var cause = FoundCause(observed: found.id, found.title, service: root, confidence: .possible)
     (cause.incident, cause.supporting) = (root, [found.id])
     return DiagnosedCause(score: cause, repair: nil, rule: rule)
   }
 
-  /// The advice for the decisive line of a service: that of its class's finding, else of a signature.
-  private func advice(forLineOf service: String?) -> (finding: Finding, rule: RuleAdvice)? {
-    guard let line = base.decisive[service ?? ""] else { return nil }
-    let ofService = base.findings.all.filter { $0.service == service }
+  /// The advice for an error: that of its class's finding, else of a signature.
+  private func advice(for line: DecisiveLine?) -> (finding: Finding, rule: RuleAdvice)? {
+    guard let line else { return nil }
+    let ofService = base.findings.all.filter { $0.service == line.service }
     let own = ofService.filter { $0.quotes(line.evidence) }
     let ofTrace = ofService.filter { line.signatures.contains($0.id) }
     return (own.filter { $0.family == "failure" } + own + ofTrace).firstResult { finding in
@@ -61,9 +61,8 @@ struct RuleAdviceLookup {
 
   private func ofDecisiveLine(behind candidate: Candidate) -> RuleAdvice? {
     let cause = candidate.cause
-    guard candidate.ground != .failedBuild, let service = cause.incident ?? cause.service,
-      let line = base.decisive[service], let failureClass = line.failureClass,
-      let rule = advice(forLineOf: service)?.rule, !rule.isUsualGuess
+    guard candidate.ground != .failedBuild, let line = candidate.error,
+      let failureClass = line.failureClass, let rule = advice(for: line)?.rule, !rule.isUsualGuess
     else { return nil }
     let quotesLine = candidate.complaints.contains { finding in finding.quotes(line.evidence) }
     return quotesLine || [failureClass, .programBug].contains(cause.failureClass) ? rule : nil

@@ -4,20 +4,20 @@ import Findings
 import Health
 import StackModel
 
-/// Proposes the mismatch of the stack that best explains an incident, whatever the log's wording.
+/// Proposes the mismatch of the stack that best explains an error of its client, whatever the wording.
 ///
-/// It is the cause where the service that it concerns fails and the lines of that run do not point
-/// elsewhere: likely if they say nothing, confirmed if they show one of its classes.
+/// It is likely if the errors say nothing, and confirmed if one shows a class of the mismatch.
 struct MismatchSource {
   private let matched: MatchedCauses
-  /// What the known errors of the incident mean.
-  private let accepted: [FoundCause]
+  /// What the cause files make of the errors of the incident.
+  private let accepted: [Candidate]
 
-  init(matched: MatchedCauses) {
+  init(matched: MatchedCauses, known: [Candidate]) {
     self.matched = matched
-    let all = matched.present.filter { $0.isAccepted && matched.link(of: $0) != nil }
-    let specific = all.filter { cause in
-      !cause.isLastResort && !all.contains { matched.library.isConsequence(cause.id, of: $0.id) }
+    let all = known.filter { $0.cause.isAccepted && $0.link != nil }
+    let specific = all.filter { own in
+      !own.cause.isLastResort
+        && !all.contains { matched.library.isConsequence(own.cause.id, of: $0.cause.id) }
     }
     accepted = specific.isEmpty ? all : specific
   }
@@ -43,19 +43,26 @@ struct MismatchSource {
         < ($1.confidence, $1.support, base.mismatches[$1.index].certainty, $0.index)
     }
     guard let best else { return proven }
-    return [candidate(best.index, best.confidence, in: scope.incident?.root)]
+    let link: Candidate.Link =
+      switch best.support {
+      case .silent: .circumstance
+      case .sameClass: .known
+      case .named, .sameClassAndNamed: .named
+      }
+    return [candidate(best.index, best.confidence, link)]
   }
 
-  private func candidate(_ index: Int, _ confidence: Confidence, in root: String?) -> Candidate {
+  private func candidate(_ index: Int, _ confidence: Confidence, _ link: Candidate.Link) -> Candidate {
     let mismatch = base.mismatches[index]
-    let showing = accepted.filter { shows($0, mismatch) }
-    var cause = cause(index, confidence, shownBy: showing)
-    cause.incident = root ?? base.health.root(of: mismatch.service)
-    var candidate = Candidate(
-      .mismatch, link: root == nil ? .proof : showing.isEmpty ? .brokenConnection : .sameClass,
-      cause)
+    let showing = causes(showing: mismatch)
+    var cause = cause(index, confidence, shownBy: showing.map(\.cause))
+    cause.incident = link == .observed ? base.health.root(of: mismatch.service) : scope.incident?.root
+    var candidate = Candidate(.mismatch, link: link, cause)
+    let errors = (showing.map(\.error) + [base.decisive[mismatch.client]]).compactMap(\.self)
+    candidate.error =
+      errors.first { error in mismatch.mention(in: error.evidence.text) == .this } ?? errors.first
     (candidate.text, candidate.isServiceCertain) = (matched.text, true)
-    candidate.explains = Set(
+    candidate.consequences = Set(
       matched.present.filter { shows($0, mismatch) || follows($0, from: mismatch) }.map(\.id))
     candidate.repair = library.cause(cause.id)?.remedy.map { .planned($0, cause, matched.text) }
     // A doubtful mismatch is listed only as a cause.
@@ -72,9 +79,9 @@ struct MismatchSource {
           $0.flatMap { base.health.services[$0]?.incident } == nil
         }
     }
-    guard scope.isMain, let index, !accepted.contains(where: { shows($0, base.mismatches[index]) })
+    guard scope.isMain, let index, causes(showing: base.mismatches[index]).isEmpty
     else { return [] }
-    return [candidate(index, .confirmed, in: nil)]
+    return [candidate(index, .confirmed, .observed)]
   }
 
   // MARK: Weighing
@@ -83,7 +90,7 @@ struct MismatchSource {
   private func support(of mismatch: SettingMismatch) -> Support? {
     guard isConcerned(mismatch) else { return nil }
     let line = base.decisive[mismatch.client]
-    let showing = accepted.filter { shows($0, mismatch) }
+    let showing = causes(showing: mismatch).map(\.cause)
     let isOfItsClass = line?.failureClass.map(mismatch.kind.failureClasses.contains) ?? false
     let hasOtherClass = line.map { !isOfItsClass && statesFault($0, besides: mismatch) } ?? false
     // A server's own line on a refused login counts, whatever its client makes of the refusal.
@@ -110,13 +117,31 @@ struct MismatchSource {
     }
     // An application may hide the address, and say only which product it cannot use.
     if mismatch.kind == .localhost, let product = mismatch.product, !namesAddress,
-      accepted.allSatisfy(\.isLastResort),
+      accepted.allSatisfy(\.cause.isLastResort),
       texts.contains(where: { Self.calls(product, absentIn: $0) })
     {
       return .sameClassAndNamed
     }
-    if showing.isEmpty, !isOfItsClass { return isNamed ? .named : .silent }
-    return isNamed ? .sameClassAndNamed : showing.isEmpty ? .silent : .sameClass
+    if isNamed { return showing.isEmpty && !isOfItsClass ? .named : .sameClassAndNamed }
+    // Work that has passed between the two services shows that the setting is not in use.
+    if mismatch.kind.isOfAddress, let server = mismatch.server,
+      base.servedClients[server]?.contains(mismatch.client) == true
+    {
+      return nil
+    }
+    guard showing.isEmpty else { return .sameClass }
+    // Circumstance explains only an error that says nothing specific.
+    return accepted.allSatisfy { follows($0.cause, from: mismatch) } ? .silent : nil
+  }
+
+  /// The known errors that a mismatch leads to: those of its client, and a server's refusal of a login.
+  private func causes(showing mismatch: SettingMismatch) -> [Candidate] {
+    accepted.filter { known in
+      guard shows(known.cause, mismatch) else { return false }
+      let writers = lines(of: [known.cause]).filter { $0.severity >= .warning }.compactMap(\.service)
+      return writers.isEmpty || writers.contains(mismatch.client) || mismatch.kind == .loopbackOnly
+        || !mismatch.kind.isOfAddress && writers.contains(mismatch.server ?? mismatch.service)
+    }
   }
 
   private static let missingPermission: [String] = BuiltInPatterns.words("login/permission-missing")
@@ -189,7 +214,7 @@ struct MismatchSource {
     }
     return server?.incident == incident.root && client?.incident == nil && !isOfOtherClient
       && mismatch.witness == nil
-      && accepted.contains {
+      && accepted.map(\.cause).contains {
         shows($0, mismatch) && $0.subjects.contains(.service(server?.status.name ?? ""))
       }
   }

@@ -1,5 +1,4 @@
 import Basics
-import BuiltInPatterns
 import Diagnosis
 import Findings
 import Interpretation
@@ -16,18 +15,9 @@ extension Fault {
     quotes.first.map { quote in MarkedMessage.isFormality(quote.evidence.text) } ?? false
   }
 
-  /// Gives each quote its group, and drops the quotes that add nothing to an earlier one.
-  mutating func addErrors(_ entries: [ErrorList.Entry]) {
-    var distinct: [Quote] = []
-    for var quote in quotes {
-      quote.group = entries.group(of: quote.evidence)
-      guard !distinct.contains(where: quote.addsNothing), distinct.isEmpty || !quote.isOfTrace
-      else { continue }
-      // Another line of the same trace is not counted twice.
-      if distinct.contains(where: { earlier in earlier.group == quote.group }) { quote.group = nil }
-      distinct.append(quote)
-    }
-    quotes = distinct
+  /// Gives each quote its error group.
+  mutating func findGroups(among entries: [ErrorList.Entry]) {
+    for index in quotes.indices { quotes[index].group = entries.group(of: quotes[index].evidence) }
   }
 
   /// Puts the error into the headline, unless a cause says more than its class.
@@ -43,7 +33,6 @@ extension Fault {
     }
     if endsWithoutReason {
       headline = lead(of: status, work: [], isFile: log.isFile(status.name)) + Self.withoutReason
-      quotes = Array(quotes.prefix(1))
       quotes[0].isInHeadline = true
       return
     }
@@ -71,7 +60,6 @@ extension Fault {
     {
       facts.insert("Logged with: " + DecidingWords.of(outer, keywords: [], width: 160), at: 0)
     }
-    if code?.file != nil { quotes = Array(quotes.prefix(1)) }
     guard let line = quotes.first?.evidence, line.around == nil else { return }
     // A logger's line says no more than the error that it passes on.
     let isWrapper =
@@ -134,36 +122,6 @@ extension Fault {
 }
 
 extension Fault.Quote {
-  private static let maxSecondsApart = 600.0
-  private static let traceWords: [String] = BuiltInPatterns.words("quotes/parts-of-a-trace")
-
-  /// Whether it is a frame, a heading or a trailer of a trace, and states no error.
-  fileprivate var isOfTrace: Bool { Self.traceWords.contains(where: evidence.text.contains) }
-
-  /// Whether it is the line of another quote, or gives the same reason.
-  func hasWords(of other: Self) -> Bool {
-    evidence.location == other.evidence.location
-      || ErrorWords(evidence.text).sharesReason(with: ErrorWords(other.evidence.text))
-  }
-
-  /// Whether it only repeats the error of an earlier quote, or had ended long before that.
-  fileprivate func addsNothing(to earlier: Self) -> Bool {
-    guard let known = earlier.group, let line = evidence.line, evidence.around == nil else {
-      return false
-    }
-    let isInTrace =
-      evidence.source == known.sample.source && known.extent.first.line <= line
-      && line < known.sample.line ?? 0
-    if known.code != nil, isInTrace || group == known { return true }
-    if !ErrorWords(evidence.text).isSentence || hasWords(of: earlier) { return true }
-    guard let group, group != known else {
-      return ErrorWords(evidence.text).sharesReason(with: ErrorWords(known.error.message))
-    }
-    return group.id == known.id || group.isFragment || group.givesReason(of: known)
-      || group.service != known.service
-        && known.extent.last.seconds(since: group.extent.last) ?? 0 > Self.maxSecondsApart
-  }
-
   /// Leaves only what the line adds to an error that the headline has.
   fileprivate mutating func omit(_ error: LoggedError) {
     // A message that ends with a colon is incomplete without the rest of its line.

@@ -29,15 +29,15 @@ extension Fault {
     return change.lines.contains { shown.contains($0.number) }
   }
 
-  /// Adds a decisive line, unless a quote has its words.
-  mutating func quote(_ line: DecisiveLine) {
-    let quote = Quote(evidence: line.evidence, objects: line.objects)
-    if !quotes.contains(where: quote.hasWords) { quotes.append(quote) }
+  /// Makes a line the error of a fault without a cause.
+  mutating func quote(_ line: DecisiveLine?) {
+    guard let line else { return }
+    (error, quotes) = (line, [Quote(evidence: line.evidence, objects: line.objects)])
   }
 
-  /// Names the server on which several clients fail, and quotes the lines of both sides.
-  mutating func blame(_ server: String, for incident: Incident, _ lines: [DecisiveLine?]) {
-    for line in lines.compactMap({ $0 }) { quote(line) }
+  /// Names the server on which several clients fail, with its side of their error.
+  mutating func blame(_ server: String, for incident: Incident, _ line: DecisiveLine?) {
+    if let line, line.id != error?.id { quotes.append(Quote(evidence: line.evidence)) }
     guard cause?.isLastResort ?? true else { return }
     let clients = Phrase.list([incident.root] + incident.affected, max: 3)
     for index in quotes.indices {

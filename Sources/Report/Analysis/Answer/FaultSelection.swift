@@ -10,7 +10,6 @@ struct FaultSelection {
   /// By service, since a bundle may have thousands of incidents.
   private let statuses: [String: ServiceStatus]
   private let decisive: [String: [DecisiveLine]]
-  private let roots: Set<String>
   private let listed: [String: [ErrorList.Entry]]
   private var assessment: Assessment { report.assessment }
 
@@ -19,7 +18,6 @@ struct FaultSelection {
     groups = report.groups.byID
     statuses = Dictionary(report.assessment.services.map { ($0.name, $0) }) { first, _ in first }
     decisive = Dictionary(grouping: report.decisive, by: \.service)
-    roots = Set(report.assessment.incidents.map(\.root))
     listed = Dictionary(grouping: report.errors.entries, by: \.service)
   }
 
@@ -54,18 +52,15 @@ struct FaultSelection {
     }
     for index in faults.indices {
       let root = faults[index].cause?.incident ?? faults[index].services.first
-      let (status, line) = (root.flatMap { statuses[$0] }, root.flatMap { decisive[$0]?.first })
-      let hasCrashed = status?.basis == .crashLoop || status?.basis == .crashed
-      if let line, hasCrashed { faults[index].quote(line) }
-      faults[index].addErrors(faults[index].services.distinct().flatMap { listed[$0] ?? [] })
+      faults[index].findGroups(among: faults[index].services.distinct().flatMap { listed[$0] ?? [] })
       if faults[index].cause == nil { faults[index].remedy = hint(for: root) }
-      faults[index].addWorkspace(of: report, status)
-      faults[index].mark(line?.places ?? [])
+      faults[index].addWorkspace(of: report, root.flatMap { statuses[$0] })
+      faults[index].mark(faults[index].error?.places ?? [])
       faults[index].setCoincidencesAside()
       if let incident = assessment.incidents.first(where: { $0.root == root }),
         let server = incident.server
       {
-        faults[index].blame(server, for: incident, [line, decisive[server]?.first])
+        faults[index].blame(server, for: incident, decisive[server]?.first)
       }
       GeneralStep(report).add(to: &faults[index])
     }
@@ -115,7 +110,7 @@ struct FaultSelection {
     var seen: Set<String> = []
     return faults.map { fault in
       var fault = fault
-      fault.quotes = fault.quotes.filter { seen.insert(Prose.letters($0.evidence.text)).inserted }
+      fault.quotes = fault.quotes.filter { seen.insert($0.evidence.location + $0.evidence.text).inserted }
       // The reason of a service that cannot start ends with the engine's message.
       let shown = ([fault.headline] + fault.facts).map(ErrorWords.init)
       fault.quotes.removeAll { quote in
@@ -152,7 +147,8 @@ struct FaultSelection {
       headline: headline(of: cause, name: name), services: services + (incident?.affected ?? []),
       cause: cause)
     fault.remedy = remedy
-    fault.quotes = quotes(for: cause, services, supporting)
+    fault.error = report.error(of: cause)
+    fault.quotes = Self.quotes(of: fault.error, for: cause, supporting)
     fault.excerpts =
       cause.places.isEmpty
       ? FileExcerpt.of(cause.showsOwnLines ? nil : remedy, supporting)
@@ -228,31 +224,16 @@ struct FaultSelection {
     return "\(name): \(isConfirmed ? "" : "probably ")\(Prose.continuing(cause.title))"
   }
 
-  /// The error that the analysis has chosen, with the engine's message and one supporting line.
-  private func quotes(
-    for cause: FoundCause, _ services: [String], _ supporting: [FindingGroup]
-  ) -> [Fault.Quote] {
+  /// The error that a cause explains, after the message of the engine or of a check that shows the cause.
+  private static func quotes(of error: DecisiveLine?, for cause: FoundCause, _ supporting: [FindingGroup])
+    -> [Fault.Quote]
+  {
+    let message = engineMessage(in: supporting).flatMap { engine in
+      engine.line == nil || error == nil ? engine : nil
+    }
     let logs = supporting.filter { group in group.kind == .log }
-    let cited = Set(logs.flatMap(\.samples).map(\.location))
-    let errors = report.decisive.filter { line in
-      let isOfOtherIncident =
-        roots.contains(line.service) && line.service != cause.incident ?? line.service
-      return services.contains(line.service)
-        && (!isOfOtherIncident || cited.contains(line.evidence.location))
-    }
-    var lines = errors.prefix(1).map(\.evidence)
-    if let line = errors.first(where: { line in cited.contains(line.evidence.location) }) {
-      lines.append(line.evidence)
-    } else if errors.first.map(cause.isShown) != true {
-      lines += logs.filter { group in group.severity >= .warning }.compactMap(\.quotable).prefix(1)
-    }
-    if cause.confidence < .confirmed { lines += errors.first?.also ?? [] }
-    lines = Array(lines.distinct().prefix(2))
-    if let engine = Self.engineMessage(in: supporting), engine.line == nil || lines.isEmpty {
-      lines = [engine] + lines.filter { line in line.text != engine.text }
-    }
     let keywords = Prose.words([cause.title] + logs.prefix(1).map(\.title))
-    return lines.map { line in
+    return [message, error?.evidence].compactMap(\.self).distinct(by: \.text).map { line in
       Fault.Quote(evidence: line, keywords: keywords, objects: cause.objects)
     }
   }
@@ -295,10 +276,7 @@ struct FaultSelection {
     var fault = Fault(
       headline: status?.sentence ?? "\(incident.root) fails",
       services: [incident.root] + incident.affected)
-    fault.quotes = quotes(of: Array(decisive[incident.root, default: []].prefix(1)))
-    if let line = incident.outage?.line, line.service == incident.root || fault.quotes.isEmpty {
-      fault.quote(line)
-    }
+    fault.quote(decisive[incident.root]?.first ?? incident.outage?.line)
     let facts = IncidentFacts(incident, name: nil, statuses: statuses)
     fault.facts = [facts.spread].compactMap(\.self) + facts.sizes
     fault.countedWork = facts.countedWork
@@ -307,21 +285,11 @@ struct FaultSelection {
 
   /// The fault for a verdict without an incident or an accepted cause.
   private var faultOfSummary: Fault {
-    let lines = Array(report.decisive.prefix(3))
     let possible = assessment.causes.prefix(1).flatMap(\.supporting).compactMap { groups[$0] }
-    var fault = Fault(headline: assessment.sentence, services: lines.map(\.service))
-    fault.quotes = quotes(of: lines)
+    var fault = Fault(headline: assessment.sentence, services: report.decisive.prefix(1).map(\.service))
+    fault.quote(report.decisive.first)
     fault.excerpts = FileExcerpt.of(nil, report.groups.filter { $0.severity == .error } + possible)
     return fault
-  }
-
-  /// The decisive lines, and the runner-up of the first, since no cause confirms it.
-  private func quotes(of lines: [DecisiveLine]) -> [Fault.Quote] {
-    lines.enumerated().flatMap { index, line in
-      ([line.evidence] + line.also.prefix(index == 0 ? 1 : 0)).map { evidence in
-        Fault.Quote(evidence: evidence, objects: line.objects)
-      }
-    }
   }
 }
 

@@ -20,6 +20,8 @@ struct AssessedFindings {
   private(set) var incidental = FindingSet()
   /// The decisive line of each service that has one.
   private(set) var decisive: [String: DecisiveLine] = [:]
+  /// The current errors of each service beside that line.
+  private(set) var otherErrors: [String: [DecisiveLine]] = [:]
   /// The settings that running programs warn about, and go on without.
   private(set) var ignoredSettings: [Risk] = []
 
@@ -97,6 +99,21 @@ struct AssessedFindings {
       return false
     }
     return first.successes >= HealthPolicy.longSeries || timeline.loggedResults(before: first)
+  }
+
+  /// For each server, the clients that have passed it a request in their present run, with success.
+  var servedClients: [String: Set<String>] {
+    var clients: [String: Set<String>] = [:]
+    for client in timelines.timelines where health.services[client.name]?.incident != nil {
+      guard let success = client.log.successes.last, success.record > client.log.ready?.record ?? 0 else { continue }
+      for server in timelines.timelines where client.dependencies.contains(server.name) {
+        let hasAnswered = server.log.successes.contains { answer in
+          answer.seconds(since: success).map(abs) ?? .infinity <= HealthPolicy.sameEvent
+        }
+        if hasAnswered, client.passesRequests(to: server) { clients[server.name, default: []].insert(client.name) }
+      }
+    }
+    return clients
   }
 
   /// The findings that are not resolved.
@@ -187,11 +204,14 @@ struct AssessedFindings {
       }
       let reason = RefusalReason(behind: timeline, timelines.logs)
       // The application's own reason outweighs a guess from the proxy's headers.
-      for finding in log.findings(statuses: statuses)
+      for var finding in log.findings(statuses: statuses)
       where finding.id != "http/writes-forbidden" || reason?.isAboutAddress != false {
+        if let reason, finding.values["one-route"] != nil { finding.samples = [reason.line] }
         all.insert(finding)
       }
-      failures[timeline.name] = ServiceFailure(log, statuses: statuses)
+      failures[timeline.name] = ServiceFailure(log, statuses: statuses) { group in
+        !timeline.activity.work(failedBy: group).isEmpty
+      }
       // The settings of a service that only waits for another are right.
       let isSearched =
         service.status.state != .blocked && decisive.count < ServicePlaces.maxServices
@@ -199,7 +219,11 @@ struct AssessedFindings {
       let isFailing = service.status.state == .failing
       if let search { failures[timeline.name]?.locate(with: search, isFailing: isFailing) }
       decisive[timeline.name] = failures[timeline.name]?.decisive ?? log.failedRequest(statuses)
-      if let reason { decisive[timeline.name]?.also.insert(reason.line, at: 0) }
+      otherErrors[timeline.name] = failures[timeline.name]?.otherErrors
+      if let reason, failures[timeline.name]?.status != .current {
+        decisive[timeline.name] = DecisiveLine(service: timeline.name, evidence: reason.line)
+      }
+      if !service.isDown { preferDeparture(of: timeline.name, to: &failures[timeline.name]) }
       if service.status.state == .blocked, service.status.basis != .guessedLink {
         decisive[timeline.name]?.follows = service.incident
       }
@@ -217,6 +241,15 @@ struct AssessedFindings {
         all.insert(owners.applied(to: finding))
       }
     }
+  }
+
+  /// An old error does not explain why a service behaves differently since a change.
+  private mutating func preferDeparture(of name: String, to failure: inout ServiceFailure?) {
+    guard let departure = timelines.evidence.workspace?.difference?.departure, departure.service == name,
+      let old = failure, old.status != .current, old.lastTime ?? departure.first < departure.first
+    else { return }
+    failure = nil
+    decisive[name] = departure.line.text.isEmpty ? nil : DecisiveLine(service: name, evidence: departure.line)
   }
 
   /// Adds the warning of a working server that has most words of the error of its clients.

@@ -73,7 +73,7 @@ extension TriageConclusion {
         ($0.path, $0.saved)
       }
     }
-    for line in explained.decisive { known.places[line.service] = line.places.first }
+    for line in explained.decisive.reversed() { known.places[line.service] = line.places.first }
     return known
   }
 

@@ -34,7 +34,7 @@ extension ExplainedStack {
     }
     for (index, cause) in diagnosis.causes.enumerated()
     where cause.confidence > .possible && cause.places.isEmpty {
-      guard let position = decisive.firstIndex(where: { $0.service == cause.incident }) else {
+      guard let position = decisive.firstIndex(where: { $0.id == cause.error }) else {
         continue
       }
       if cause.failureClass == .outOfMemory, let server = cause.service, server != cause.incident,

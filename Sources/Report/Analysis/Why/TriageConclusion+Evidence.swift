@@ -29,7 +29,8 @@ extension TriageConclusion {
       assessed.health, assessed.ended, assessed.incidental
     )
     (base.clusterNodes, base.isStopExpected) = (stack.clusterNodes, evidence.isStopExpected)
-    base.decisive = assessed.decisive
+    (base.decisive, base.otherErrors) = (assessed.decisive, assessed.otherErrors)
+    base.servedClients = assessed.servedClients
     base.mismatches = stack.model.mismatches.map { mismatch in
       assessed.workedBeforeRefusedLogin(mismatch.client) ? mismatch.afterSuccessfulLogin : mismatch
     }

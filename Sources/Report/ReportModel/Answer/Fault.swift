@@ -58,6 +58,9 @@ package struct Fault: Sendable {
   package var services: [String]
   /// The cause, if one is at least likely.
   package var cause: FoundCause?
+  /// The one error that it is about; nil for a failure without a line.
+  package var error: DecisiveLine?
+  /// That error, after the message of the engine or of a check that shows the cause.
   package var quotes: [Quote] = []
   /// The lines of the compose or configuration file that are at fault.
   package var excerpts: [FileExcerpt] = []

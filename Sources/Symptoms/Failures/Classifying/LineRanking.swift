@@ -26,30 +26,6 @@ struct LineRanking {
   /// The maximum distance between consecutive errors, in records.
   private static let maxRunGap = 4
 
-  /// How much less than the best line a runner-up may score.
-  private static let maxScoreGap = 2.0
-  /// The maximum number of runners-up.
-  private static let maxRunnersUp = 2
-
-  /// The lines that score nearly as well as the best one; `first` is always included.
-  ///
-  /// Those of the same class come first, since they bear out the answer.
-  static func runnersUp(_ ranked: [ClassifiedLine], first: ClassifiedLine? = nil)
-    -> [ClassifiedLine]
-  {
-    guard let best = ranked.first else { return [] }
-    var shown = [best] + [first].compactMap { $0 }
-    let near = ranked.dropFirst().prefix { $0.score > best.score - maxScoreGap }
-    let agrees = { (line: ClassifiedLine) in
-      line.quality >= .knownMessage && line.failureClass == best.failureClass
-    }
-    for line in near.filter(agrees) + near.filter({ !agrees($0) }) {
-      guard shown.count <= maxRunnersUp else { break }
-      if !line.isPlain, !shown.contains(where: { startAlike($0, line) }) { shown.append(line) }
-    }
-    return Array(shown.dropFirst())
-  }
-
   /// The failure just before a line that supplies its missing object, such as a host or a path.
   static func lineWithObjects(before line: ClassifiedLine, in ranked: [ClassifiedLine])
     -> ClassifiedLine?
@@ -59,22 +35,6 @@ struct LineRanking {
         && other.recordLevel != .quiet
         && !other.objects.isEmpty
     }
-  }
-
-  /// The first line of a record, if it names what a later line with a bare reason is about.
-  ///
-  /// `error: cannot open "a.db"` goes before `Caused by: No such file or directory`.
-  static func subject(of line: ClassifiedLine, in ranked: [ClassifiedLine]) -> ClassifiedLine? {
-    guard line.offset > 0, line.objects.isEmpty else { return nil }
-    return ranked.first { $0.first == line.first && $0.offset == 0 && !$0.objects.isEmpty }
-  }
-
-  /// Whether two lines begin with the same letters, ignoring numbers and punctuation.
-  private static func startAlike(_ one: ClassifiedLine, _ other: ClassifiedLine) -> Bool {
-    func words(_ line: ClassifiedLine) -> String {
-      String(line.messageText.filter(\.isLetter).prefix(30))
-    }
-    return words(one) == words(other)
   }
 
   /// The lines with their final scores, the best first; ties keep the order of the log.

@@ -6,13 +6,13 @@ package import Places
 import Redaction
 import Rules
 
-/// The decisive line of a service's log, and the finding made of it.
+/// The current errors of a service's log, and the finding made of the one that ranks first.
 package struct ServiceFailure: Sendable {
   @Indirect private var analysis: LogAnalysis
   @Indirect private var line: ClassifiedLine
-  /// The runners-up.
-  private var others: [ClassifiedLine]
-  private var status: SymptomStatus
+  package private(set) var status: SymptomStatus
+  /// The best line of each current error.
+  private let current: [ClassifiedLine]
   /// All lines that count, the best first.
   private let ranked: [ClassifiedLine]
   private var places: [Place] = []
@@ -21,11 +21,16 @@ package struct ServiceFailure: Sendable {
   private static let maxSearched = 6
   /// Lines of one class that are this close belong to one error.
   private static let maxRelatedRecords = 4
+  private static let maxOtherErrors = 3
+  private static let maxFurtherLines = 2
 
   /// Chooses among the lines whose symptoms count; nil if there is none.
   ///
-  /// `statuses` has the status of each symptom of the analysis.
-  package init?(_ analysis: LogAnalysis, statuses: [SymptomStatus]) {
+  /// `statuses` has the status of each symptom of the analysis, and `failsWork` says whether requests
+  /// or jobs have failed with an error.
+  package init?(
+    _ analysis: LogAnalysis, statuses: [SymptomStatus], failsWork: (ErrorGroup) -> Bool = { _ in false }
+  ) {
     let entries = Array(zip(analysis.entries, statuses))
     func lines(_ isWanted: (SymptomStatus) -> Bool) -> [(
       line: ClassifiedLine, status: SymptomStatus
@@ -60,6 +65,10 @@ package struct ServiceFailure: Sendable {
       }
       best.line = exception?.line ?? best.line
     }
+    let errors = entries.filter { entry, status in
+      status == .current && entry.symptom.group?.key.isWarning == false && !entry.lines.isEmpty
+    }.map(\.0)
+    if let main = Self.mainError(among: errors, inPlaceOf: best.line, failsWork) { best = (main, .current) }
     var line = analysis.classifier.classified(best.line)
     let ranked = all.map(\.line)
     let earlier =
@@ -74,8 +83,25 @@ package struct ServiceFailure: Sendable {
     }
     (self.analysis, self.line, status) = (analysis, line, best.status)
     self.ranked = ranked
-    others = LineRanking.runnersUp(
-      [best.line] + ranked, first: earlier ?? LineRanking.subject(of: best.line, in: ranked))
+    self.current = errors.map { entry in entry.lines[0] }
+  }
+
+  /// The error of the failing work, or an exception, if the line with the best words says less.
+  private static func mainError(
+    among errors: [LogAnalysis.Entry], inPlaceOf best: ClassifiedLine, _ failsWork: (ErrorGroup) -> Bool
+  ) -> ClassifiedLine? {
+    let own = errors.first { entry in entry.lines[0].first == best.first }?.symptom.group
+    let isWarning = best.candidate.errorKey?.isWarning == true
+    guard best.knownClass == nil || isWarning && best.quality < .knownError, own.map(failsWork) != true else { return nil }
+    // An error of the same request may say more, but not one from long before it.
+    let ofWork = errors.first { entry in
+      entry.symptom.group.map { group in failsWork(group) && (isWarning || best.last < group.first.record) } ?? false
+    }
+    let exception = errors.first { entry in
+      own?.error.type == nil && entry.symptom.group?.error.type != nil
+        && (isWarning || entry.lines[0].score > best.score - LineRanking.minScore)
+    }
+    return (ofWork ?? exception)?.lines[0]
   }
 
   /// Looks the line up in the user's files.
@@ -100,7 +126,7 @@ package struct ServiceFailure: Sendable {
       guard let place = found.first, place.isWrong, known.map(place.mayLead) ?? true else {
         continue
       }
-      (others, line, places) = ([line], analysis.classifier.classified(rival), found)
+      (line, places) = (analysis.classifier.classified(rival), found)
     }
     if places.isEmpty, let meaning = line.knownError?.meaning {
       // A rule may name the setting that the program only describes.
@@ -138,13 +164,33 @@ package struct ServiceFailure: Sendable {
   }
 
   package var decisive: DecisiveLine {
-    var decisive = DecisiveLine(
+    var decisive = error(at: line)
+    decisive.places = places
+    return decisive
+  }
+
+  /// When the first-ranked error came last.
+  package var lastTime: Timestamp? { line.lastTime }
+
+  /// The other errors that go on; of a program that has ended, those near the reason of its end.
+  package var otherErrors: [DecisiveLine] {
+    current.filter { other in
+      other.first != line.first && other.candidate.errorKey != line.candidate.errorKey
+        && !other.isPlain && !other.isFrame && !other.onlyReportsEnd
+        && (!analysis.hasEnded || other.last >= line.last - HealthPolicy.shutdownLines)
+    }.prefix(Self.maxOtherErrors).map { other in error(at: analysis.classifier.classified(other)) }
+  }
+
+  private func error(at line: ClassifiedLine) -> DecisiveLine {
+    var error = DecisiveLine(
       service: analysis.service.name, evidence: line.evidence, failureClass: line.failureClass,
       objects: line.objects)
-    decisive.also = others.map(\.evidence)
-    decisive.places = places
-    decisive.signatures = line.candidate.signatures ?? []
-    return decisive
+    let ofRecord = ranked.filter { other in
+      other.first == line.first && other.offset != line.offset && !other.isPlain && !other.isFrame
+    }
+    error.also = ofRecord.prefix(Self.maxFurtherLines).map(\.evidence)
+    error.signatures = line.candidate.signatures ?? []
+    return error
   }
 
   /// The finding for the diagnosis: `failure/CLASS`, `failure/perhaps/CLASS` or

@@ -33,6 +33,25 @@ struct ChangeTableTests {
     Evidence(source: "api.log", time: time(second), text: "unexpected keyword 'pollinterval'")
   }
 
+  @Test(arguments: [("user", false), ("clerk", true)])
+  func aRefusedLoginNamesItsValuesAndNotItsWording(word: String, isNamed: Bool) {
+    let facts = Self.facts { change, failure in
+      change.shown.lines = [.init(number: 3, isAdded: true, text: "task = \(word).cleanup")]
+      failure.error = "password authentication failed for user \"clerk\""
+      failure.decisive = DecisiveLine(
+        service: "api", evidence: Evidence(source: "api.log", text: failure.error),
+        failureClass: .wrongCredentials)
+    }
+    #expect(facts.isNamed == isNamed)
+  }
+
+  @Test(arguments: [true, false]) func besideAChangedSecretOnlyThatChangeIsBlamed(isSecret: Bool) {
+    let facts = Self.facts { change, failure in
+      (change.isHidden, failure.hasChangedSecret) = (isSecret, true)
+    }
+    #expect(ChangeTable.suspect(facts)?.link == (isSecret ? .known : nil))
+  }
+
   @Test(arguments: [(50, "MaxUpload", true), (99, "MaxUpload", false), (50, "limit", false)])
   func aSettingThatAWarningAskedForIsNotReverted(lastWarning: Int64, name: String, isKept: Bool) {
     let facts = Self.facts { change, failure in

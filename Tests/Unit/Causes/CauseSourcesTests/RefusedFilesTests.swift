@@ -20,7 +20,7 @@ struct RefusedFilesTests {
 
   @Test func withoutContainersTheMistakeIsTheCause() {
     let found = candidates(stack(isAccepted: false))
-    #expect(found.map(\.link) == [.proof])
+    #expect(found.map(\.link) == [.observed])
     #expect(found.first?.finding?.samples.first?.location == "compose.yaml:4")
   }
 

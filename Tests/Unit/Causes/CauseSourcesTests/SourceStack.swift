@@ -87,12 +87,17 @@ struct SourceStack {
 
   /// What one source proposes.
   func candidates(of source: (ObservedStack) -> (any CauseSource)?) -> [Candidate] {
-    let incidents = [error].compactMap { $0 }.map { line in
-      IncidentSymptoms(
-        root: line.service, classes: classes ?? [line.failureClass].compactMap { $0 },
-        objects: line.objects, services: [line.service])
+    guard let source = source(observed) else { return [] }
+    let ofError = error.map { line in
+      source.candidates(
+        for: IncidentError(
+          root: line.service, line: line, failureClass: classes.map(\.first) ?? line.failureClass,
+          objects: line.objects))
     }
-    return source(observed)?.candidates(for: incidents) ?? []
+    let ofStack = source.candidates(besideIncidentsOf: [error?.service].compactMap(\.self))
+    // As in a report, a cause is not listed as a risk too.
+    return (ofError ?? [])
+      + ofStack.filter { other in ofError?.contains { $0.cause.id == other.cause.id } != true }
   }
 
   /// The titles of the proposals that something links to a failure.

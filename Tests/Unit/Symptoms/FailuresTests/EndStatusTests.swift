@@ -31,6 +31,5 @@ struct EndStatusTests {
   @Test func aReasonOfTheProgramItselfIsBetter() {
     let log = Self.log(["error: open /x: permission denied"], status: 137)
     #expect(log.decisive?.failureClass == .pathNotPermitted)
-    #expect(log.decisive?.also.map(\.line) == [9])
   }
 }

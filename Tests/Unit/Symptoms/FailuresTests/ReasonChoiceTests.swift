@@ -20,15 +20,10 @@ struct ReasonChoiceTests {
     #expect(Self.first("fatal error: cannot open the file /x:", "bye")?.evidence.line == 1)
   }
 
-  @Test func aLineThatComesNearIsShownToo() {
+  @Test func anotherErrorIsNoPartOfTheFirst() {
     let line = Self.first(
       "error: dial tcp db:5: connection refused", "error: open /x: permission denied")
-    #expect(line?.evidence.line == 1 && line?.also.map(\.line) == [2])
-  }
-
-  @Test func onesThatSayMuchLessAreNot() {
-    let line = Self.first("opening", "error: open /x: permission denied", "bye")
-    #expect(line?.also.isEmpty == true)
+    #expect(line?.evidence.line == 1 && line?.also.isEmpty == true)
   }
 
   @Test func framesAreNeverChosen() {

@@ -54,12 +54,12 @@ struct OperatedStack {
       logs: [serviceLog])
   }
 
-  var incidents: [IncidentSymptoms] {
-    [IncidentSymptoms(root: "box", classes: classes, objects: [], services: ["box"])]
+  var failure: IncidentError {
+    IncidentError(root: "box", line: observed.decisive["box"], failureClass: classes.first)
   }
 
   /// What `OperatingCauses` proposes.
-  var candidate: Candidate? { OperatingCauses(stack: observed).candidates(for: incidents).first }
+  var candidate: Candidate? { OperatingCauses(stack: observed).candidates(for: failure).first }
 
   var fault: OperatingFault? { candidate?.finding.flatMap { OperatingFault(rawValue: $0.id) } }
 }

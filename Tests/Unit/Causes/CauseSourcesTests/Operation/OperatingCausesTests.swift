@@ -156,8 +156,9 @@ struct OperatingCausesTests {
     ]
     stack.check.paths[path, default: PathCheck()].replaced = OperatedStack.time(saved)
     stack.classes = [failure]
-    let found = ReplacedFiles(stack: stack.observed).candidates(for: stack.incidents)
-    let candidate = try #require(found.first)
-    #expect((candidate.link != nil) == isCause && candidate.risk != nil)
+    let source = ReplacedFiles(stack: stack.observed)
+    #expect(source.candidates(for: stack.failure).count == (isCause ? 1 : 0))
+    let pending = try #require(source.candidates(besideIncidentsOf: ["box"]).first)
+    #expect(pending.link == nil && pending.risk != nil)
   }
 }
