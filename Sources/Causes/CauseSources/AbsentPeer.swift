@@ -19,28 +19,31 @@ struct AbsentPeer: CauseSource {
 
   func candidates(for error: IncidentError) -> [Candidate] {
     let client = error.root
-    guard error.service == client, let (peer, link) = needed(by: client, error.line) else { return [] }
+    guard error.service == client, let (peer, link) = needed(by: client, error.line) else {
+      return []
+    }
     let profile = peer.isActive ? nil : peer.profiles.first
-      let state = profile.map { "whose profile \($0.value) is not active" }
-      var candidate = Candidate(
-        profile == nil ? .notStarted : .profileInactive,
-        "\(client) needs \(peer.name), \(state ?? "which was not started")", link: link,
-        service: client,
-        confidence: link == .named ? .confirmed : .likely, failureClass: .nameNotResolved)
-      if let profile {
-        candidate.mark(
-          profile.value, in: stack.line(at: profile.origin),
-          "compose starts \(peer.name) only with this profile")
-      }
-      let words = ["up", "-d", "--no-recreate", peer.name, client]
-      candidate.advise(stack.advice.start(peer.name, profile: profile?.value, by: words))
-      (candidate.ground, candidate.peer) = (.absentPeer, peer.name)
-      return [candidate]
+    let state = profile.map { "whose profile \($0.value) is not active" }
+    var candidate = Candidate(
+      profile == nil ? .notStarted : .profileInactive,
+      "\(client) needs \(peer.name), \(state ?? "which was not started")", link: link,
+      service: client,
+      confidence: link == .named ? .confirmed : .likely, failureClass: .nameNotResolved)
+    if let profile {
+      candidate.mark(
+        profile.value, in: stack.line(at: profile.origin),
+        "compose starts \(peer.name) only with this profile")
+    }
+    let words = ["up", "-d", "--no-recreate", peer.name, client]
+    candidate.advise(stack.advice.start(peer.name, profile: profile?.value, by: words))
+    (candidate.ground, candidate.peer) = (.absentPeer, peer.name)
+    return [candidate]
   }
 
   /// The service that the client's error names, or else its settings unless the error points
   /// elsewhere.
-  private func needed(by client: String, _ line: DecisiveLine?) -> (ComposeService, Candidate.Link)? {
+  private func needed(by client: String, _ line: DecisiveLine?) -> (ComposeService, Candidate.Link)?
+  {
     let absent = absent
     guard !absent.isEmpty, stack.container(of: client) != nil else { return nil }
     let model = stack.model
@@ -50,9 +53,12 @@ struct AbsentPeer: CauseSource {
       return (named, .named)
     }
     // An error that names another host or fault speaks against the setting.
-    guard line?.objects.isEmpty != false, isAbsence || [nil, .programBug].contains(line?.failureClass)
+    guard line?.objects.isEmpty != false,
+      isAbsence || [nil, .programBug].contains(line?.failureClass)
     else { return nil }
     let configured = model.servers(of: client)
-    return absent.first { configured.contains($0.name) }.map { ($0, isAbsence ? .known : .circumstance) }
+    return absent.first { configured.contains($0.name) }.map {
+      ($0, isAbsence ? .known : .circumstance)
+    }
   }
 }

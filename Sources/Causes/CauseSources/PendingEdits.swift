@@ -68,7 +68,9 @@ struct PendingEdits: CauseSource {
     let ifFailed =
       newerSources.isEmpty || stack.evidence.failedBuild != nil
       ? "" : " If its build fails, pipe docker compose build 2>&1 into logtriage."
-    image.risk = image.remedy.map { risk(image.cause.id, image.cause.title + "." + ifFailed, endedBy: $0) }
+    image.risk = image.remedy.map {
+      risk(image.cause.id, image.cause.title + "." + ifFailed, endedBy: $0)
+    }
     return [settingsRisk, image].compactMap(\.self)
   }
 

@@ -82,7 +82,9 @@ struct DiagnosisWriter {
         rule: rule)
     }
     let roots = matches.compactMap(\.scope.incident?.root)
-    return explained + roots.filter { root in !chosen.contains { $0.cause.incident == root } }.compactMap(lookup.lead)
+    return explained
+      + roots.filter { root in !chosen.contains { $0.cause.incident == root } }.compactMap(
+        lookup.lead)
   }
 
   /// The candidates in the order of their incidents, the accepted ones first.

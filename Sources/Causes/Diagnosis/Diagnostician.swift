@@ -28,10 +28,12 @@ package struct Diagnostician {
           .filter { candidate in error.isFirst || candidate.link ?? .restatement >= .known }
           .map { candidate in candidate.explaining(error.line, at: error.root, lookup) }
       }
-    let ofStack = sources.flatMap { source in source.candidates(besideIncidentsOf: roots) }.map { candidate in
+    let ofStack = sources.flatMap { source in source.candidates(besideIncidentsOf: roots) }.map {
+      candidate in
       let root =
         candidate.cause.incident
-        ?? incidents.first { ([$0.root] + $0.affected).contains(candidate.cause.service ?? "") }?.root
+        ?? incidents.first { ([$0.root] + $0.affected).contains(candidate.cause.service ?? "") }?
+        .root
       return candidate.explaining(lookup.first(at: root), at: root, lookup)
     }
     let choice = CauseChoice(among: known + ofErrors + ofStack, isIgnored: isIgnored)
@@ -63,7 +65,9 @@ package struct Diagnostician {
 
 extension Candidate {
   /// The candidate in its incident, with the error that it quotes or else that it was asked about.
-  fileprivate func explaining(_ asked: DecisiveLine?, at root: String?, _ lookup: ErrorLookup) -> Candidate {
+  fileprivate func explaining(_ asked: DecisiveLine?, at root: String?, _ lookup: ErrorLookup)
+    -> Candidate
+  {
     var result = self
     result.cause.incident = root
     if let quoted = error?.evidence, quoted.line != nil {

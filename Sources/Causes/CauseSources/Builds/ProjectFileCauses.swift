@@ -38,7 +38,9 @@ struct ProjectFileCauses: CauseSource {
 
   private func ofListener(behind error: IncidentError) -> Candidate? {
     let server = error.suspect ?? error.root
-    guard error.failureClass == .listensElsewhere, stack.model.isSeenOnlyOnLoopback(server) else { return nil }
+    guard error.failureClass == .listensElsewhere, stack.model.isSeenOnlyOnLoopback(server) else {
+      return nil
+    }
     return process(of: server).loopbackListener.map { mismatch in
       stack.candidate(of: mismatch, in: server, quoting: nil)
     }
@@ -63,7 +65,8 @@ extension ObservedStack {
   {
     let id = mismatch.kind.rawValue
     var candidate = Candidate(
-      mismatch.correction == nil ? .projectLine : .projectFiles, link: .named, id, mismatch.sentence, service: service,
+      mismatch.correction == nil ? .projectLine : .projectFiles, link: .named, id,
+      mismatch.sentence, service: service,
       confidence: mismatch.isCertain ? .confirmed : .likely,
       failureClass: mismatch.kind.failureClass)
     candidate.cause.places = [mismatch.place].compactMap(\.self)

@@ -118,9 +118,13 @@ struct ChangeFacts {
   private var namedWords: Set<String> {
     var common = change.changedWords.intersection(errorWords)
     // The wording of a known failure, such as `failed for user`, names nothing; its values do.
-    if let line = failure.decisive, line.failureClass == .wrongCredentials || line.failureClass?.isAboutPeer == true {
+    if let line = failure.decisive,
+      line.failureClass == .wrongCredentials || line.failureClass?.isAboutPeer == true
+    {
       let values = Difference.words(in: line.objects.joined(separator: " "))
-      let plain = line.evidence.text.lowercased().split(separator: " ").filter { $0.allSatisfy(\.isLetter) }
+      let plain = line.evidence.text.lowercased().split(separator: " ").filter {
+        $0.allSatisfy(\.isLetter)
+      }
       common.subtract(Set(plain.map(String.init)).subtracting(values))
     }
     // Any error about a server has that server's name.

@@ -82,7 +82,9 @@ enum ChangeTable {
         facts.isCause && facts.failure.hasChangedSecret && facts.change.isHidden
       },
       // The name of a task was corrected in the same deployment.
-      Row(name: "beside-changed-secret", relation: .hint) { $0.isCause && $0.failure.hasChangedSecret },
+      Row(name: "beside-changed-secret", relation: .hint) {
+        $0.isCause && $0.failure.hasChangedSecret
+      },
       // A line of app.conf was deleted, and the program refuses that file.
       Row(name: "file-named", relation: .linked(.known)) { $0.isCause && $0.isFileNamed },
       // A proxy was put in front of the application, and one route fails of a bug.

@@ -39,39 +39,39 @@ package struct SuspectedChanges: CauseSource {
     guard let first = linked.first,
       first.link != .circumstance || error.failureClass?.arisesInOperation != true
     else { return [] }
-      // Where the error does not name a change, all that is known is the order of the two.
-      let changes =
-        linked.count == 1 ? "the change to \(first.shown.place)" : "one of \(linked.count) changes"
-      let isConfirmed = first.link == .named && first.hadWorked
-      let title =
-        isConfirmed
-        ? "The change to \(first.shown.place) caused the failure"
-        : first.hadWorked
-          ? "The failure is linked to \(changes)"
-          : "A typing error in \(first.shown.place) is rejected"
-      var candidate = Candidate(
-        .changed, title, link: first.link, service: root,
-        confidence: isConfirmed ? .confirmed : .likely, failureClass: error.failureClass)
-      let line = error.line?.evidence ?? departure(of: root)?.line
-      // A count of changes says less than the error.
-      candidate.cause.isLastResort = first.link != .named && linked.count > 1
-      candidate.cause.last = [line?.time, stack.lastError(of: root)].compactMap { $0 }.max()
-      candidate.quote(line?.text.isEmpty == false ? line : nil)
-      let reverts = Reverts(stack: stack, error: error)
-      let (held, trials) = (reverts.hold(of: first), reverts.trials(of: linked))
-      let needsOtherClients = held == .adoptedPassword || held == .protection
-      if trials.isEmpty || held != nil && first.link == .named || needsOtherClients {
-        candidate.advise(advice(on: first.change.shown, heldBy: held))
-        candidate.cause.facts = [held?.reason].compactMap { $0 }
-      } else {
-        candidate.repair = .reversed(trials, forward: nil)
-      }
-      if linked.count == 1, first.shown.isOfImage,
-        let update = stack.update(of: first.shown.service)
-      {
-        UpgradedImages(stack: stack).describe(update, in: &candidate, as: nil)
-      }
-      return [candidate]
+    // Where the error does not name a change, all that is known is the order of the two.
+    let changes =
+      linked.count == 1 ? "the change to \(first.shown.place)" : "one of \(linked.count) changes"
+    let isConfirmed = first.link == .named && first.hadWorked
+    let title =
+      isConfirmed
+      ? "The change to \(first.shown.place) caused the failure"
+      : first.hadWorked
+        ? "The failure is linked to \(changes)"
+        : "A typing error in \(first.shown.place) is rejected"
+    var candidate = Candidate(
+      .changed, title, link: first.link, service: root,
+      confidence: isConfirmed ? .confirmed : .likely, failureClass: error.failureClass)
+    let line = error.line?.evidence ?? departure(of: root)?.line
+    // A count of changes says less than the error.
+    candidate.cause.isLastResort = first.link != .named && linked.count > 1
+    candidate.cause.last = [line?.time, stack.lastError(of: root)].compactMap { $0 }.max()
+    candidate.quote(line?.text.isEmpty == false ? line : nil)
+    let reverts = Reverts(stack: stack, error: error)
+    let (held, trials) = (reverts.hold(of: first), reverts.trials(of: linked))
+    let needsOtherClients = held == .adoptedPassword || held == .protection
+    if trials.isEmpty || held != nil && first.link == .named || needsOtherClients {
+      candidate.advise(advice(on: first.change.shown, heldBy: held))
+      candidate.cause.facts = [held?.reason].compactMap { $0 }
+    } else {
+      candidate.repair = .reversed(trials, forward: nil)
+    }
+    if linked.count == 1, first.shown.isOfImage,
+      let update = stack.update(of: first.shown.service)
+    {
+      UpgradedImages(stack: stack).describe(update, in: &candidate, as: nil)
+    }
+    return [candidate]
   }
 
   /// Whether the sources of updates speak for a new image: they blame it, or a server is down.

@@ -19,9 +19,12 @@ package struct OperatingCauses: CauseSource {
     guard error.isFirst else { return [] }
     let incident = MeasuredIncident(root: error.root, stack)
     let standstill = Standstill.all(in: stack.evidence.engine, stack.model).first {
-      $0.service.name == incident.root || !$0.mayFollow && incident.members.contains($0.service.name)
+      $0.service.name == incident.root
+        || !$0.mayFollow && incident.members.contains($0.service.name)
     }
-    guard var candidate = standstill?.advised(in: stack.known) ?? inferred(in: incident) else { return [] }
+    guard var candidate = standstill?.advised(in: stack.known) ?? inferred(in: incident) else {
+      return []
+    }
     // Clients time out or are refused when their server is stuck, or out of something.
     let following = [nil, candidate.cause.failureClass, .peerUnreachable, .connectionRefused]
     if !following.contains(error.failureClass) { candidate.link = .circumstance }

@@ -27,7 +27,8 @@ struct ExitedServers: CauseSource {
   /// A server that looks like a finished job belongs to no incident, but its clients miss it.
   private func servicesAndStoppedPeers(of error: IncidentError) -> [String] {
     let refusal = stack.findings.finding("container/peer-not-running", about: .service(error.root))
-    return Set([error.root, error.suspect ?? error.root] + (refusal?.values["service"] ?? [])).sorted()
+    return Set([error.root, error.suspect ?? error.root] + (refusal?.values["service"] ?? []))
+      .sorted()
   }
 
   private func candidate(for name: String, _ timeline: ContainerTimeline) -> Candidate? {

@@ -18,7 +18,8 @@ struct MissingEnvironment: CauseSource {
     guard stack.workspace?.setup != nil, let line = error.line,
       let service = stack.model.service(named: line.service)
     else { return [] }
-    return [candidate(for: service, line, error) ?? openedFile(of: service, line)].compactMap(\.self)
+    return [candidate(for: service, line, error) ?? openedFile(of: service, line)].compactMap(
+      \.self)
   }
 
   /// The files for a project that Compose refuses without them; nil if they would change nothing.
@@ -30,7 +31,9 @@ struct MissingEnvironment: CauseSource {
     return isUnset ? correction : nil
   }
 
-  private func candidate(for service: ComposeService, _ line: DecisiveLine, _ error: IncidentError) -> Candidate? {
+  private func candidate(for service: ComposeService, _ line: DecisiveLine, _ error: IncidentError)
+    -> Candidate?
+  {
     let missed = missedVariables(of: service, in: line, error)
     let sources = missed.flatMap { name in service[environment: name]?.variables.map(\.name) ?? [] }
     guard !missed.isEmpty, let draft = draft(named: missed + sources),
@@ -77,8 +80,7 @@ struct MissingEnvironment: CauseSource {
     var names: [String] = []
     if isUninitialised(service.name) {
       names = service.product?.passwordVariables ?? []
-    } else if error.failureClass == .settingMissing || line.evidence.text.contains("KeyError")
-    {
+    } else if error.failureClass == .settingMissing || line.evidence.text.contains("KeyError") {
       let words = line.evidence.text.split { character in !character.isAlphanumeric(or: "_") }.map(
         String.init)
       names =

@@ -14,7 +14,9 @@ struct MissingTables: CauseSource {
   let stack: ObservedStack
 
   func candidates(for error: IncidentError) -> [Candidate] {
-    guard let migrations = stack.workspace?.setup?.migrations, let line = error.line else { return [] }
+    guard let migrations = stack.workspace?.setup?.migrations, let line = error.line else {
+      return []
+    }
     // The database is the root where its client only passes the message on.
     let clients = migrations.keys.filter { client in
       stack.model.dependencies(of: client).contains(line.service) && stack.decisive[client] != nil

@@ -12,7 +12,9 @@ struct ImageVersions: CauseSource {
   let stack: ObservedStack
 
   func candidates(for error: IncidentError) -> [Candidate] {
-    guard let line = error.line, var candidate = stated(in: line) ?? bug(at: line, error) else { return [] }
+    guard let line = error.line, var candidate = stated(in: line) ?? bug(at: line, error) else {
+      return []
+    }
     candidate.cause.objects = line.objects
     candidate.quote(line.evidence)
     return [candidate]

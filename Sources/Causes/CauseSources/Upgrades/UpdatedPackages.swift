@@ -26,7 +26,8 @@ struct UpdatedPackages: CauseSource {
   }
 
   func candidates(besideIncidentsOf roots: [String]) -> [Candidate] {
-    stack.activities.keys.sorted().filter { name in !roots.contains(name) }.compactMap(noteOnRefusals)
+    stack.activities.keys.sorted().filter { name in !roots.contains(name) }.compactMap(
+      noteOnRefusals)
   }
 
   private func candidate(

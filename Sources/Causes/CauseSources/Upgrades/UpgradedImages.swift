@@ -20,7 +20,8 @@ package struct UpgradedImages: CauseSource {
     // A client logs what its upgraded server no longer accepts.
     let isOfServer = [.protocolMismatch, .dataVersion].contains(error.failureClass)
     let servers = isOfServer ? stack.model.dependencies(of: error.root).sorted() : []
-    return [([error.root] + servers).firstResult { candidate(of: $0, for: error) }].compactMap(\.self)
+    return [([error.root] + servers).firstResult { candidate(of: $0, for: error) }].compactMap(
+      \.self)
   }
 
   private func candidate(of service: String, for error: IncidentError) -> Candidate? {
@@ -29,14 +30,16 @@ package struct UpgradedImages: CauseSource {
       case .linked(let link) = ChangeTable.row(for: facts).relation
     else { return nil }
     // The table has seen that another version can fail in this way.
-    let isKnown = image.from != nil && error.failureClass != nil || error.failureClass == .settingInvalid
+    let isKnown =
+      image.from != nil && error.failureClass != nil || error.failureClass == .settingInvalid
     var candidate = Candidate(
       .upgraded, "", link: isKnown ? .known : link, service: service, confidence: .likely,
       failureClass: error.failureClass)
     describe(update, in: &candidate, as: service == error.root ? facts : nil)
     candidate.cause.last = stack.lastError(of: service)
     candidate.cause.imageNote =
-      image.from != nil ? "this tag now points to a different version" : "this image is newer than the service"
+      image.from != nil
+      ? "this tag now points to a different version" : "this image is newer than the service"
     candidate.cause.objects = error.line?.objects ?? []
     candidate.quote(error.line?.evidence)
     let setting = error.line?.places.first { $0.isWrong }?.location

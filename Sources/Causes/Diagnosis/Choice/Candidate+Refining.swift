@@ -29,7 +29,8 @@ extension Candidate {
     case .ownCode, .initScript: known.isOfFile
     case .projectFiles, .projectLine, .setup, .portHolder: known.ground == .causeFile && isSameClass
     case .failedCommand:
-      known.ground == .causeFile && (isSameClass || known.complaints.contains(where: \.isStartError))
+      known.ground == .causeFile
+        && (isSameClass || known.complaints.contains(where: \.isStartError))
     case .upgrade: known.ground == .causeFile && known.cause.failureClass != .settingInvalid
     default: false
     }
@@ -39,7 +40,9 @@ extension Candidate {
   private func refining(_ known: Candidate) -> Candidate {
     var result = self
     (result.cause, result.text) = (known.cause, known.text)
-    (result.cause.title, result.cause.confidence) = (cause.title, max(cause.confidence, known.cause.confidence))
+    (result.cause.title, result.cause.confidence) = (
+      cause.title, max(cause.confidence, known.cause.confidence)
+    )
     result.finding = ground == .failedCommand ? finding : nil
     if ground == .upgrade {
       (result.ground, result.repair) = (known.ground, known.repair)
@@ -52,7 +55,9 @@ extension Candidate {
     result.cause.supporting = [result.finding?.id].compactMap(\.self) + known.cause.supporting
     result.cause.isLastResort = known.cause.isLastResort && ground == .ownCode
     if ground == .ownCode { result.cause.confidence = known.cause.confidence }
-    if ground == .failedCommand || ground == .portHolder && repair == nil { result.repair = known.repair }
+    if ground == .failedCommand || ground == .portHolder && repair == nil {
+      result.repair = known.repair
+    }
     if result.remedy != nil { result.remedy?.cause = known.cause.id }
     return result
   }

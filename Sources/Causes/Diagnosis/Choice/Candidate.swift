@@ -64,7 +64,9 @@ package struct Candidate {
   var needsIncident: Bool { link != .observed && !provesFault }
 
   /// Whether a rule or a cause file proposes it.
-  var isOfFile: Bool { [.causeFile, .ruleWithFix, .failureClass, .crash, .possible].contains(ground) }
+  var isOfFile: Bool {
+    [.causeFile, .ruleWithFix, .failureClass, .crash, .possible].contains(ground)
+  }
 
   /// The supporting findings that are warnings or errors.
   var complaints: [Finding] {

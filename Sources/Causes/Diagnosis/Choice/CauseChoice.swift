@@ -27,7 +27,8 @@ struct CauseChoice {
     }
     for index in linked.indices {
       let rivals = linked.indices.filter { other in
-        other != index && linked[other].cause.isAccepted && Self.compete(linked[index], linked[other])
+        other != index && linked[other].cause.isAccepted
+          && Self.compete(linked[index], linked[other])
       }
       judge(
         linked[index], beside: rivals.map { linked[$0] },
@@ -65,7 +66,8 @@ struct CauseChoice {
   /// The risks of the candidates that were passed over, unless a cause says the same.
   var risks: [Risk] {
     // A new container is no advice while the files are still wrong.
-    let told = chosen + passedOver.map(\.candidate).filter { $0.ground == .pendingEdit && $0.link != nil }
+    let told =
+      chosen + passedOver.map(\.candidate).filter { $0.ground == .pendingEdit && $0.link != nil }
     return passedOver.map(\.candidate).filter { other in
       !told.contains { $0.cause.id == other.cause.id && $0.cause.service == other.cause.service }
     }.compactMap(\.risk)
@@ -112,12 +114,13 @@ extension Candidate {
     guard cause.isAccepted || other.ground != .possible else { return false }
     guard let consequences, other.isOfFile, other.text != nil else { return true }
     if !isOfFile, consequences.contains(other.cause.id) { return true }
+    if other.cause.isLastResort, !cause.isLastResort { return true }
     guard other.cause.isAccepted else { return !isOfFile }
     let lines = other.complaints
     let hasOnlySameLines =
       !lines.isEmpty
       && lines.allSatisfy { line in line.kind == .log && cause.supporting.contains(line.id) }
-    return hasOnlySameLines || other.ground == .crash || other.cause.isLastResort && !cause.isLastResort
+    return hasOnlySameLines || other.ground == .crash
       || error != nil && error?.id == other.error?.id && !other.isBackedByStack
   }
 }

@@ -36,11 +36,15 @@ struct CauseFileSource {
     return candidate
   }
 
-  private static func rank(of accepted: Candidate, isOpenRepair: Bool) -> (CauseGround, Candidate.Link) {
+  private static func rank(of accepted: Candidate, isOpenRepair: Bool) -> (
+    CauseGround, Candidate.Link
+  ) {
     if isOpenRepair { return (.openRepair, .observed) }
     guard accepted.cause.isLastResort else { return (.causeFile, .known) }
     if accepted.cause.failureClass == .programBug { return (.crash, .restatement) }
-    let hasFix = accepted.complaints.contains { $0.values["fix"] != nil && $0.values["usual-fix"] == nil }
+    let hasFix = accepted.complaints.contains {
+      $0.values["fix"] != nil && $0.values["usual-fix"] == nil
+    }
     return hasFix ? (.ruleWithFix, .known) : (.failureClass, .restatement)
   }
 

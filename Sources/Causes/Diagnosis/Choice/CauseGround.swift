@@ -1,6 +1,6 @@
-/// The kinds of candidates. Of two with the same link, the earlier one wins.
+/// The kinds of candidates.
 ///
-/// `--explain` prints the raw value.
+/// Of two with the same link, the earlier one wins. `--explain` prints the raw value.
 package enum CauseGround: String, CaseIterable, Comparable, Sendable {
   /// A repair of a cluster has begun and not ended.
   case openRepair = "open-repair"

@@ -24,22 +24,30 @@ struct ErrorLookup {
         && finding.samples.contains { sample in sample.line != nil && !sample.text.isEmpty }
         && !(isDown && base.health.services[finding.service ?? ""]?.status.state == .blocked)
     }
-    if let first, first.failureClass?.isVague != true, logged.contains(where: first.isMatched) {
-      return first
+    if let first, first.failureClass?.isVague != true {
+      let hasItsClass = first.failureClass != nil && first.failureClass == cause.failureClass
+      // A client passes on the error that its server has logged.
+      let isPassedOn =
+        hasItsClass && !logged.contains { finding in finding.service == first.service }
+      if isPassedOn { return first }
+      if hasItsClass || isDown, let finding = logged.first(where: first.isMatched) {
+        return first.quoted(as: finding, of: cause)
+      }
     }
     let ofOneLog = logged.first { finding in Set(finding.samples.map(\.source)).count == 1 }
     guard let finding = ofOneLog ?? logged.first else {
       return first.flatMap { line in isUnrelated(line, to: cause, evidence) ? nil : line }
     }
     if let ranked = (rankedErrors(first).first { line in line.isMatched(by: finding) }) {
-      return ranked
+      return ranked.quoted(as: finding, of: cause)
     }
     let sample = ofOneLog?.samples.last ?? finding.samples[0]
     return error(at: sample, of: finding.service ?? cause.incident, as: cause.failureClass)
   }
 
   /// The error at a line that a source quotes.
-  func error(at line: Evidence, of service: String?, as failureClass: FailureClass?) -> DecisiveLine {
+  func error(at line: Evidence, of service: String?, as failureClass: FailureClass?) -> DecisiveLine
+  {
     let writers = base.logs.filter { log in log.sources.contains(line.source) }.map(\.service)
     let writer = writers.count == 1 ? writers[0] : service ?? ServiceTimeline.composeName
     return rankedErrors(nil).first { error in error.evidence.location == line.location }
@@ -63,6 +71,22 @@ struct ErrorLookup {
 }
 
 extension DecisiveLine {
+  /// The same error at the line that a finding has matched.
+  fileprivate func quoted(as finding: Finding, of cause: FoundCause) -> DecisiveLine {
+    let own = finding.samples.filter { sample in
+      sample.source == evidence.source && sample.errorKey == evidence.errorKey
+    }
+    var error = self
+    if failureClass?.isVague == true {
+      // A peer may have failed before for another reason.
+      error.evidence = own.last ?? evidence
+    } else if failureClass != cause.failureClass {
+      let distance = { (sample: Evidence) in abs((sample.line ?? 0) - (evidence.line ?? 0)) }
+      error.evidence = own.min { one, other in distance(one) < distance(other) } ?? evidence
+    }
+    return error
+  }
+
   /// Whether a finding is about this error, at whichever of its lines.
   fileprivate func isMatched(by finding: Finding) -> Bool {
     finding.service == service && signatures.contains(finding.id)

@@ -25,7 +25,8 @@ struct Precedence: Sendable {
       other.isOfHidingMount && (own.ground == .oldImage || own.isOfHidingMount)
     },
     Precedence(reason: "the error has a repair of its own", grounds: [.change]) { own, other in
-      other.isCertain || other.hasRepair(keeping: own) || own.remedy != nil && !other.cause.isLastResort
+      other.isCertain || other.hasRepair(keeping: own)
+        || own.remedy != nil && !other.cause.isLastResort
     },
     Precedence(
       reason: "the stack shows more than the message",
@@ -34,7 +35,8 @@ struct Precedence: Sendable {
       own.ground == .dependency
         ? other.cause.supporting.contains("container/module-in-project")
         : other.ground == .causeFile
-          && (other.isBackedByStack || own.rule == nil && other.complaints.contains(where: \.isStartError))
+          && (other.isBackedByStack
+            || own.rule == nil && other.complaints.contains(where: \.isStartError))
     },
   ]
 }

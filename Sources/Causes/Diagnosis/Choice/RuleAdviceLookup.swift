@@ -15,7 +15,8 @@ struct RuleAdviceLookup {
     if isOfRule, candidate.isOfFile {
       let findings = candidate.text?.findings(cause.supporting) ?? []
       return findings.firstResult { RuleAdvice(values: $0.values, meaning: $0.proves) }
-        ?? advice(for: candidate.error ?? base.decisive[cause.incident ?? ""])?.rule ?? ofUnexplainedConnection(cause)
+        ?? advice(for: candidate.error ?? base.decisive[cause.incident ?? ""])?.rule
+        ?? ofUnexplainedConnection(cause)
     }
     guard isGeneral(candidate) else { return nil }
     let replaced = choice.passedOver.map(\.candidate).filter { other in
@@ -26,7 +27,9 @@ struct RuleAdviceLookup {
 
   /// The possible cause of an error that no other explains, if a signature has advice for it.
   func lead(for root: String) -> DiagnosedCause? {
-    guard let (found, rule) = advice(for: base.decisive[root]), found.family != "failure" else { return nil }
+    guard let (found, rule) = advice(for: base.decisive[root]), found.family != "failure" else {
+      return nil
+    }
     var cause = FoundCause(observed: found.id, found.title, service: root, confidence: .possible)
     (cause.incident, cause.supporting) = (root, [found.id])
     return DiagnosedCause(score: cause, repair: nil, rule: rule)

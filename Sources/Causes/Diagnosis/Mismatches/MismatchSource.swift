@@ -52,11 +52,14 @@ struct MismatchSource {
     return [candidate(best.index, best.confidence, link)]
   }
 
-  private func candidate(_ index: Int, _ confidence: Confidence, _ link: Candidate.Link) -> Candidate {
+  private func candidate(_ index: Int, _ confidence: Confidence, _ link: Candidate.Link)
+    -> Candidate
+  {
     let mismatch = base.mismatches[index]
     let showing = causes(showing: mismatch)
     var cause = cause(index, confidence, shownBy: showing.map(\.cause))
-    cause.incident = link == .observed ? base.health.root(of: mismatch.service) : scope.incident?.root
+    cause.incident =
+      link == .observed ? base.health.root(of: mismatch.service) : scope.incident?.root
     var candidate = Candidate(.mismatch, link: link, cause)
     let errors = (showing.map(\.error) + [base.decisive[mismatch.client]]).compactMap(\.self)
     candidate.error =
@@ -138,7 +141,8 @@ struct MismatchSource {
   private func causes(showing mismatch: SettingMismatch) -> [Candidate] {
     accepted.filter { known in
       guard shows(known.cause, mismatch) else { return false }
-      let writers = lines(of: [known.cause]).filter { $0.severity >= .warning }.compactMap(\.service)
+      let writers = lines(of: [known.cause]).filter { $0.severity >= .warning }.compactMap(
+        \.service)
       return writers.isEmpty || writers.contains(mismatch.client) || mismatch.kind == .loopbackOnly
         || !mismatch.kind.isOfAddress && writers.contains(mismatch.server ?? mismatch.service)
     }
@@ -249,8 +253,10 @@ struct MismatchSource {
     let namesException = line.evidence.text.split(separator: " ").prefix(8).contains { word in
       ["Error:", "Exception:"].contains { word.hasSuffix($0) && word != $0 }
     }
-    return line.failureClass != nil
-      || namesException && mismatch.mention(in: line.evidence.text) != .this
+    let isAboutIt =
+      mismatch.mention(in: line.evidence.text) == .this
+      || mismatch.product.map { Self.calls($0, absentIn: line.evidence.text) } == true
+    return line.failureClass != nil || namesException && !isAboutIt
   }
 
   private func lines(of causes: [FoundCause]) -> [Finding] {

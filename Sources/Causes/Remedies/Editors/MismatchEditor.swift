@@ -49,7 +49,8 @@ enum MismatchEditor: Editor {
     let (clients, server) = (services.listed(max: 4), mismatch.server ?? "its server")
     return switch mismatch.kind {
     case .unknownHost, .hostGateway, .localhost, .noSharedNetwork:
-      "Change the host \(wrong.text) to \(right)"
+      wrong.text.isEmpty
+        ? "Set \(wrong.setting.name) to \(right)" : "Change the host \(wrong.text) to \(right)"
     case .port: "Change the port to \(right.split(separator: ":").last ?? "")"
     case .loopbackOnly: "Make \(mismatch.service) listen on \(right)"
     case .user, .guestUser: "Let \(clients) log in as the user that \(server) has"

@@ -35,6 +35,16 @@ extension Fault {
     (error, quotes) = (line, [Quote(evidence: line.evidence, objects: line.objects)])
   }
 
+  /// Adds the line that names what the error is about, if the error does not.
+  mutating func addSubject() {
+    guard let error, let object = error.objects.first, !error.evidence.text.contains(object),
+      !([headline] + facts).contains(where: { text in text.contains(object) }),
+      let line = error.also.first(where: { $0.text.contains(object) })
+    else { return }
+    facts.insert(
+      "Logged with: " + DecidingWords.of(line.text, keywords: [object], width: 160), at: 0)
+  }
+
   /// Names the server on which several clients fail, with its side of their error.
   mutating func blame(_ server: String, for incident: Incident, _ line: DecisiveLine?) {
     if let line, line.id != error?.id { quotes.append(Quote(evidence: line.evidence)) }

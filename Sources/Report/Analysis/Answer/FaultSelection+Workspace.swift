@@ -19,7 +19,8 @@ extension Fault {
       $0.service == status.name && (wantsHints || $0.workedUntil != nil)
     }
     if isTakenBack { return excerpts.removeAll() }
-    let isFirstError = error == nil || error?.id == report.decisive.first { $0.service == status.name }?.id
+    let isFirstError =
+      error == nil || error?.id == report.decisive.first { $0.service == status.name }?.id
     let code = report.code.first { isFirstError && $0.service == status.name } ?? errors.first?.code
     // A line that came with none of the failing work is quoted, but does not speak for it.
     let isAside =

@@ -52,9 +52,11 @@ struct FaultSelection {
     }
     for index in faults.indices {
       let root = faults[index].cause?.incident ?? faults[index].services.first
-      faults[index].findGroups(among: faults[index].services.distinct().flatMap { listed[$0] ?? [] })
+      faults[index].findGroups(
+        among: faults[index].services.distinct().flatMap { listed[$0] ?? [] })
       if faults[index].cause == nil { faults[index].remedy = hint(for: root) }
       faults[index].addWorkspace(of: report, root.flatMap { statuses[$0] })
+      faults[index].addSubject()
       faults[index].mark(faults[index].error?.places ?? [])
       faults[index].setCoincidencesAside()
       if let incident = assessment.incidents.first(where: { $0.root == root }),
@@ -110,7 +112,9 @@ struct FaultSelection {
     var seen: Set<String> = []
     return faults.map { fault in
       var fault = fault
-      fault.quotes = fault.quotes.filter { seen.insert($0.evidence.location + $0.evidence.text).inserted }
+      fault.quotes = fault.quotes.filter {
+        seen.insert($0.evidence.location + $0.evidence.text).inserted
+      }
       // The reason of a service that cannot start ends with the engine's message.
       let shown = ([fault.headline] + fault.facts).map(ErrorWords.init)
       fault.quotes.removeAll { quote in
@@ -225,7 +229,9 @@ struct FaultSelection {
   }
 
   /// The error that a cause explains, after the message of the engine or of a check that shows the cause.
-  private static func quotes(of error: DecisiveLine?, for cause: FoundCause, _ supporting: [FindingGroup])
+  private static func quotes(
+    of error: DecisiveLine?, for cause: FoundCause, _ supporting: [FindingGroup]
+  )
     -> [Fault.Quote]
   {
     let message = engineMessage(in: supporting).flatMap { engine in
@@ -286,7 +292,8 @@ struct FaultSelection {
   /// The fault for a verdict without an incident or an accepted cause.
   private var faultOfSummary: Fault {
     let possible = assessment.causes.prefix(1).flatMap(\.supporting).compactMap { groups[$0] }
-    var fault = Fault(headline: assessment.sentence, services: report.decisive.prefix(1).map(\.service))
+    var fault = Fault(
+      headline: assessment.sentence, services: report.decisive.prefix(1).map(\.service))
     fault.quote(report.decisive.first)
     fault.excerpts = FileExcerpt.of(nil, report.groups.filter { $0.severity == .error } + possible)
     return fault

@@ -105,12 +105,15 @@ struct AssessedFindings {
   var servedClients: [String: Set<String>] {
     var clients: [String: Set<String>] = [:]
     for client in timelines.timelines where health.services[client.name]?.incident != nil {
-      guard let success = client.log.successes.last, success.record > client.log.ready?.record ?? 0 else { continue }
+      guard let success = client.log.successes.last, success.record > client.log.ready?.record ?? 0
+      else { continue }
       for server in timelines.timelines where client.dependencies.contains(server.name) {
         let hasAnswered = server.log.successes.contains { answer in
           answer.seconds(since: success).map(abs) ?? .infinity <= HealthPolicy.sameEvent
         }
-        if hasAnswered, client.passesRequests(to: server) { clients[server.name, default: []].insert(client.name) }
+        if hasAnswered, client.passesRequests(to: server) {
+          clients[server.name, default: []].insert(client.name)
+        }
       }
     }
     return clients
@@ -245,11 +248,13 @@ struct AssessedFindings {
 
   /// An old error does not explain why a service behaves differently since a change.
   private mutating func preferDeparture(of name: String, to failure: inout ServiceFailure?) {
-    guard let departure = timelines.evidence.workspace?.difference?.departure, departure.service == name,
+    guard let departure = timelines.evidence.workspace?.difference?.departure,
+      departure.service == name,
       let old = failure, old.status != .current, old.lastTime ?? departure.first < departure.first
     else { return }
     failure = nil
-    decisive[name] = departure.line.text.isEmpty ? nil : DecisiveLine(service: name, evidence: departure.line)
+    decisive[name] =
+      departure.line.text.isEmpty ? nil : DecisiveLine(service: name, evidence: departure.line)
   }
 
   /// Adds the warning of a working server that has most words of the error of its clients.

@@ -28,12 +28,26 @@ struct ConnectionFinder {
     let blocks = Set(settings.filter { $0.isInFile && $0.name == "upstream" }.map(\.text))
     let candidates = settings.compactMap(candidate).prefix(Self.maxConnections)
     let families = SettingFamilies(settings, taken: Set(candidates.map(\.family)))
-    return candidates.flatMap { candidate in
+    let written = candidates.flatMap { candidate in
       candidate.addresses.prefix(16).compactMap { address in
         let isBlock = address.port == nil && blocks.contains(String(address.host))
         return isBlock ? nil : connection(address, candidate, families)
       }
     }
+    return written + settings.compactMap(withEmptyHost).prefix(Self.maxConnections)
+  }
+
+  /// A client takes an empty variable such as `DB_HOST` for localhost.
+  private func withEmptyHost(_ setting: Setting) -> Connection? {
+    let words = setting.words
+    guard setting.text.isEmpty, setting.source == .variable, words.last == "HOST",
+      namesServer(words, scheme: nil)
+    else { return nil }
+    var connection = Connection(
+      endpoint: Endpoint(host: "localhost"), host: SettingValue(setting.text[...], in: setting),
+      family: words.dropLast())
+    connection.product = Product.implied(words: words[...])
+    return connection
   }
 
   private func candidate(_ setting: Setting) -> Candidate? {

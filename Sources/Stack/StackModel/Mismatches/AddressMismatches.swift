@@ -69,9 +69,11 @@ struct AddressMismatches {
       intended.isOfItsKind && endpoint.scheme?.hasPrefix("http") != true || connection.isUpstream
       || intended.isSure && client.ports.isEmpty && !isPublicAddress(of: intended.service)
     let certainty: SettingMismatch.Certainty =
-      !isOwnUse || endpoint.host == ConnectionFinder.anyAddress
+      !isOwnUse || endpoint.host == ConnectionFinder.anyAddress || connection.host.text.isEmpty
       ? .doubtful : seen.isSettled && intended.isOfItsKind && intended.isSure ? .proven : .likely
-    return wrongHost(.localhost, intended, certainty, "that is \(client.name) itself")
+    let meaning =
+      connection.host.text.isEmpty ? "that means localhost" : "that is \(client.name) itself"
+    return wrongHost(.localhost, intended, certainty, meaning)
   }
 
   /// Whether the server has the same URL of its own published port, as for the links that it writes.

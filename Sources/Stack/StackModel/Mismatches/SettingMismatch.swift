@@ -146,7 +146,9 @@ extension SettingMismatch.Correction {
 extension SettingValue {
   /// `DB_HOST is localhost`, or `DATABASE_URL has the host localhost` for a part of a text.
   func statement(as role: String) -> String {
-    isWhole ? "\(settingName) is \(text)" : "\(settingName) has the \(role) \(text)"
+    isWhole
+      ? "\(settingName) is \(text.isEmpty ? "empty" : text)"
+      : "\(settingName) has the \(role) \(text)"
   }
 
   /// The name of its setting, with the file for a mounted one.

@@ -29,7 +29,8 @@ package struct ServiceFailure: Sendable {
   /// `statuses` has the status of each symptom of the analysis, and `failsWork` says whether requests
   /// or jobs have failed with an error.
   package init?(
-    _ analysis: LogAnalysis, statuses: [SymptomStatus], failsWork: (ErrorGroup) -> Bool = { _ in false }
+    _ analysis: LogAnalysis, statuses: [SymptomStatus],
+    failsWork: (ErrorGroup) -> Bool = { _ in false }
   ) {
     let entries = Array(zip(analysis.entries, statuses))
     func lines(_ isWanted: (SymptomStatus) -> Bool) -> [(
@@ -68,7 +69,9 @@ package struct ServiceFailure: Sendable {
     let errors = entries.filter { entry, status in
       status == .current && entry.symptom.group?.key.isWarning == false && !entry.lines.isEmpty
     }.map(\.0)
-    if let main = Self.mainError(among: errors, inPlaceOf: best.line, failsWork) { best = (main, .current) }
+    if let main = Self.mainError(among: errors, inPlaceOf: best.line, failsWork) {
+      best = (main, .current)
+    }
     var line = analysis.classifier.classified(best.line)
     let ranked = all.map(\.line)
     let earlier =
@@ -88,14 +91,19 @@ package struct ServiceFailure: Sendable {
 
   /// The error of the failing work, or an exception, if the line with the best words says less.
   private static func mainError(
-    among errors: [LogAnalysis.Entry], inPlaceOf best: ClassifiedLine, _ failsWork: (ErrorGroup) -> Bool
+    among errors: [LogAnalysis.Entry], inPlaceOf best: ClassifiedLine,
+    _ failsWork: (ErrorGroup) -> Bool
   ) -> ClassifiedLine? {
     let own = errors.first { entry in entry.lines[0].first == best.first }?.symptom.group
     let isWarning = best.candidate.errorKey?.isWarning == true
-    guard best.knownClass == nil || isWarning && best.quality < .knownError, own.map(failsWork) != true else { return nil }
+    guard best.knownClass ?? .programBug == .programBug || isWarning && best.quality < .knownError
+    else { return nil }
+    let isOfOtherWork = own.map(failsWork) != true && (best.knownClass == nil || isWarning)
     // An error of the same request may say more, but not one from long before it.
     let ofWork = errors.first { entry in
-      entry.symptom.group.map { group in failsWork(group) && (isWarning || best.last < group.first.record) } ?? false
+      entry.symptom.group.map { group in
+        isOfOtherWork && failsWork(group) && (isWarning || best.last < group.first.record)
+      } ?? false
     }
     let exception = errors.first { entry in
       own?.error.type == nil && entry.symptom.group?.error.type != nil
@@ -188,7 +196,12 @@ package struct ServiceFailure: Sendable {
     let ofRecord = ranked.filter { other in
       other.first == line.first && other.offset != line.offset && !other.isPlain && !other.isFrame
     }
-    error.also = ofRecord.prefix(Self.maxFurtherLines).map(\.evidence)
+    // The failure just before may have the host or path that this line lacks.
+    let earlier = LineRanking.lineWithObjects(before: line, in: ranked).flatMap { other in
+      line.objects.contains(where: line.messageText.contains) ? nil : other
+    }
+    error.also = ([earlier].compactMap(\.self) + ofRecord).prefix(Self.maxFurtherLines).map(
+      \.evidence)
     error.signatures = line.candidate.signatures ?? []
     return error
   }

@@ -162,6 +162,11 @@ struct ChangeTableTests {
         change.undo = .init(start: 2, present: "  proxy:\n    image: nginx\n", former: "")
         failure.newServices = ["proxy"]
       },
+      "changed-secret": facts { change, failure in
+        (change.isHidden, failure.hasChangedSecret) = (true, true)
+      },
+      "beside-changed-secret": facts { _, failure in failure.hasChangedSecret = true },
+      "file-named": facts { _, failure in failure.error = "cannot load app.conf" },
       "precedes-failure": facts(),
       "has-worked": facts { change, _ in change.isProven = true },
       "other": facts { change, _ in change.shown.time = time(200) },

@@ -11,10 +11,12 @@ extension Candidate {
     _ failureClass: FailureClass? = nil
   ) -> Candidate {
     var cause = FoundCause(
-      observed: ground.rawValue, "", service: "api", confidence: .likely, failureClass: failureClass)
+      observed: ground.rawValue, "", service: "api", confidence: .likely, failureClass: failureClass
+    )
     cause.incident = incident
     var candidate = Candidate(ground, link: link, cause)
-    candidate.error = DecisiveLine(service: "api", evidence: Evidence(source: "api.log", line: line))
+    candidate.error = DecisiveLine(
+      service: "api", evidence: Evidence(source: "api.log", line: line))
     candidate.risk = Risk(pending: cause.id, "", command: nil)
     guard candidate.isOfFile else { return candidate }
     let base = EvidenceBase()
@@ -68,7 +70,8 @@ struct CauseChoiceTests {
   }
 
   @Test(arguments: [(CauseGround.causeFile, false), (.mismatch, true)])
-  func anEditThatOnlyCameBeforeIsRevertedOnlyForAWrongSetting(ground: CauseGround, isReverted: Bool) {
+  func anEditThatOnlyCameBeforeIsRevertedOnlyForAWrongSetting(ground: CauseGround, isReverted: Bool)
+  {
     let choice = CauseChoice(among: [.change(link: .circumstance), .of(ground)])
     #expect(choice.chosen.map(\.ground) == [ground])
     #expect(choice.chosen.map(\.isReverted) == [isReverted])
@@ -84,7 +87,9 @@ struct CauseChoiceTests {
     #expect(choice.risks.map(\.id) == [ground.rawValue])
   }
 
-  @Test(arguments: CauseGround.allCases) func onlyAnObservedFailureNeedsNoIncident(ground: CauseGround) {
+  @Test(arguments: CauseGround.allCases) func onlyAnObservedFailureNeedsNoIncident(
+    ground: CauseGround
+  ) {
     #expect(Self.chosen(.of(ground, in: nil)).isEmpty)
     #expect(Self.chosen(.of(ground, in: nil, link: .observed)) == [ground])
   }
@@ -106,7 +111,7 @@ struct CauseChoiceTests {
 
   /// Proposes a cause for each incident that it is told of.
   private struct EchoSource: CauseSource {
-    func candidates(for error: IncidentError) -> [Candidate] { [.of(.portHolder, in: error.root)] }
+    func candidates(for error: IncidentError) -> [Candidate] { [.of(.reading, in: error.root)] }
   }
 
   @Test(arguments: [true, false]) func anIgnoredCauseGivesSourcesNoSymptom(isIgnored: Bool) throws {
@@ -119,7 +124,7 @@ struct CauseChoiceTests {
     let diagnosis = Diagnostician(CauseLibrary([cause])).diagnose(
       base, sources: [EchoSource()],
       isIgnored: { isIgnored && $0.id == "x" })
-    #expect(diagnosis.causes.contains { $0.id == "port-holder" } == !isIgnored)
+    #expect(diagnosis.causes.contains { $0.id == "reading" } == !isIgnored)
   }
 
   @Test func onlyAnOpenRepairReplacesTheCauseOfAnotherIncident() {
@@ -133,7 +138,9 @@ struct CauseChoiceTests {
     let lines = choice.explanation(of: "mismatch")
     #expect(lines.first == "mismatch [mismatch]: chosen")
     #expect(
-      lines.last == "  pending-edit [pending-edit]: passed over, since it gives way to mismatch: the files are still wrong")
+      lines.last
+        == "  pending-edit [pending-edit]: passed over, since it gives way to mismatch: the files are still wrong"
+    )
     #expect(choice.explanation(of: "own-code").isEmpty)
   }
 }

@@ -51,7 +51,8 @@ struct PrecedenceTests {
 
   @Test(arguments: [(Finding.Kind.compose, CauseGround.causeFile), (.log, .failedCommand)])
   func aWrongSettingSaysMoreThanTheMessageOfDocker(kind: Finding.Kind, winner: CauseGround) {
-    let finding = Finding(id: "f", kind: kind, severity: .error, title: "", subject: .service("api"))
+    let finding = Finding(
+      id: "f", kind: kind, severity: .error, title: "", subject: .service("api"))
     let base = EvidenceBase(findings: FindingSet([finding]))
     var known = Candidate.of(.causeFile)
     known.text = PassageContext(base: base, observations: Observations(base))

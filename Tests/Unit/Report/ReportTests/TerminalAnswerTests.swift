@@ -22,6 +22,7 @@ extension TriageReport {
       supporting: ["postgres/auth-failed", "compose/credentials-differ"], objects: ["orders"])
     cause.service = "api"
     cause.incident = "api"
+    cause.error = DecisiveLine(service: "api", evidence: loginFailure).id
     var assessment = Assessment(
       verdict: .faulty, summary: cause.title + ".", causes: [cause],
       remedies: [
