@@ -73,9 +73,7 @@ struct ErrorLookup {
 extension DecisiveLine {
   /// The same error at the line that a finding has matched.
   fileprivate func quoted(as finding: Finding, of cause: FoundCause) -> DecisiveLine {
-    let own = finding.samples.filter { sample in
-      sample.source == evidence.source && sample.errorKey == evidence.errorKey
-    }
+    let own = finding.samples.filter { sample in sample.source == evidence.source }
     var error = self
     if failureClass?.isVague == true {
       // A peer may have failed before for another reason.

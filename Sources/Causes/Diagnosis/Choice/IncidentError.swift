@@ -31,7 +31,9 @@ extension IncidentError {
     return lines.distinct(by: \.?.id).enumerated().map { rank, line in
       // Without a line of the root, its first failure is all that its cause files say.
       let causes = own.filter { $0.error?.id == line?.id || rank == 0 && line == nil }.map(\.cause)
-      let first = causes.first { cause in cause.failureClass != nil } ?? causes.first
+      let classified = causes.filter { cause in cause.failureClass != nil }
+      let first =
+        classified.first { cause in !cause.isLastResort } ?? classified.first ?? causes.first
       return IncidentError(
         root: root, line: line, isFirst: rank == 0, failureClass: first?.failureClass,
         objects: first?.objects ?? [], suspect: first?.service)

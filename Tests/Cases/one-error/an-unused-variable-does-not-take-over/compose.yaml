@@ -5,6 +5,7 @@ services:
   app:
     image: python:3.11
     command: flask --app /app/app.py run --host=0.0.0.0 --port=8071
+    volumes: [.:/app]
     environment:
       - DB_HOST=${DB_HOST}
   web:
