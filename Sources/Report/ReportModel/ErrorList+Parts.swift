@@ -17,23 +17,13 @@ extension ErrorList.Entry {
     guard id != nil, code == nil || code?.location == other.code?.location else { return false }
     if id == other.id || code != nil && error.type == other.error.type { return true }
     guard !other.isWarning, isOfSameTime(as: other) else { return false }
-    return givesReason(of: other)
-      || service == other.service
-        && (isFragment || isExitNotice || isNext(to: other) || endsWith(other))
-  }
-
-  /// Whether it is an outer exception of another error, or a line that repeats its message.
-  package func givesReason(of other: Self) -> Bool {
-    let words = ErrorWords(error.text)
     // A client and its server word one failure differently, but log it at the same moments.
-    let isAnswer = service != other.service && isSimultaneous(with: other)
-    return ([other.error.text, other.error.message] + other.error.outer).contains { message in
-      words.sharesReason(with: ErrorWords(message), atSameMoments: isAnswer)
-    }
+    guard service == other.service else { return isSimultaneous(with: other) }
+    return isFragment || isExitNotice || isNext(to: other) || endsWith(other)
   }
 
   /// Whether it is a plain line that stands next to the first and the last line of another error.
-  package func isNext(to other: Self) -> Bool {
+  private func isNext(to other: Self) -> Bool {
     // Many tools begin each line with `Error:`, which is no exception without a stack trace.
     let isOfTool = error.type == "Error" && error.frame == nil
     guard isPlainLine || isOfTool, work.allSatisfy(other.work.contains) else { return false }
@@ -59,7 +49,7 @@ extension ErrorList.Entry {
   }
 
   /// Whether both errors began at one moment and ended at one moment; false without times.
-  package func isSimultaneous(with other: Self) -> Bool {
+  private func isSimultaneous(with other: Self) -> Bool {
     secondsApart(from: other).count { seconds in seconds <= Self.maxSecondsApart } == 2
   }
 

@@ -29,19 +29,22 @@ struct ErrorLookup {
       // A client passes on the error that its server has logged.
       let isPassedOn =
         hasItsClass && !logged.contains { finding in finding.service == first.service }
-      if isPassedOn { return first }
-      if hasItsClass || isDown, let finding = logged.first(where: first.isMatched) {
-        return first.quoted(as: finding, of: cause)
+      if isPassedOn || (hasItsClass || isDown) && logged.contains(where: first.isMatched) {
+        return first
       }
     }
-    let ofOneLog = logged.first { finding in Set(finding.samples.map(\.source)).count == 1 }
+    let ofOneLog = logged.first { finding in
+      finding.service != nil && Set(finding.samples.map(\.source)).count == 1
+    }
     guard let finding = ofOneLog ?? logged.first else {
       return first.flatMap { line in isUnrelated(line, to: cause, evidence) ? nil : line }
     }
-    if let ranked = (rankedErrors(first).first { line in line.isMatched(by: finding) }) {
-      return ranked.quoted(as: finding, of: cause)
-    }
     let sample = ofOneLog?.samples.last ?? finding.samples[0]
+    if var ranked = (rankedErrors(first).first { line in line.isMatched(by: finding) }) {
+      // A peer may have failed before for another reason, so the last occurrence is quoted.
+      if ranked.failureClass?.isVague == true { ranked.evidence = sample }
+      return ranked
+    }
     return error(at: sample, of: finding.service ?? cause.incident, as: cause.failureClass)
   }
 
@@ -71,20 +74,6 @@ struct ErrorLookup {
 }
 
 extension DecisiveLine {
-  /// The same error at the line that a finding has matched.
-  fileprivate func quoted(as finding: Finding, of cause: FoundCause) -> DecisiveLine {
-    let own = finding.samples.filter { sample in sample.source == evidence.source }
-    var error = self
-    if failureClass?.isVague == true {
-      // A peer may have failed before for another reason.
-      error.evidence = own.last ?? evidence
-    } else if failureClass != cause.failureClass {
-      let distance = { (sample: Evidence) in abs((sample.line ?? 0) - (evidence.line ?? 0)) }
-      error.evidence = own.min { one, other in distance(one) < distance(other) } ?? evidence
-    }
-    return error
-  }
-
   /// Whether a finding is about this error, at whichever of its lines.
   fileprivate func isMatched(by finding: Finding) -> Bool {
     finding.service == service && signatures.contains(finding.id)

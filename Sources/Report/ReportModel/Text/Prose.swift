@@ -55,9 +55,4 @@ package enum Prose {
     let all = words([sentence.lowercased()])
     return all.count { !title.lowercased().contains($0) } * 4 <= all.count
   }
-
-  /// Only the letters, so that two messages that differ in times and counts are equal.
-  package static func letters(_ text: String) -> String {
-    text.filter(\.isLetter)
-  }
 }
