@@ -154,7 +154,7 @@
   discussion:
     - >-
       Unpacks SERVICE-old.tar if it exists, else SERVICE-data.tar. It refuses if the folder holds a
-      node's data.
+      node's data or is on no volume, and if the archive is damaged. An interrupted run can be repeated.
     - *repair-step
   examples:
     - logtriage cluster load --into /var/lib/weaviate --yes node1

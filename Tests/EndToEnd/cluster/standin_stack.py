@@ -17,7 +17,7 @@ printf '%s\0' $# "$@" >&9
 IFS= read -r -d '' reply <&9
 exec 9>&-
 eval "${reply:-exit 125}" """,
-    "df": '#!/bin/sh\nprintf "Filesystem\\n%s\\n" "$DISK"',
+    "df": '#!/bin/sh\nprintf "Filesystem\\n%s\\n" "${DISK:-/dev/sda 9000000 0 9000000 0% /}"',
     "wget": '#!/bin/sh\nfor url; do :; done; docker debug "$NODE" "$url"',
     "sudo": '#!/bin/sh\ndocker sudo "$1" "$2" "$3"',
     # Waits of a shell pass at once.
@@ -224,6 +224,9 @@ class Stack:
             takes = rest[0] in "--entrypoint --user --name -e --since --tail --format --filter --network -v --volumes-from --pull --label -t".split()
             options.setdefault(rest[0].split("=")[0], []).append(rest[1] if takes else rest[0]); rest = rest[1 + takes:]
         if "--help" in options: return {"out": "--pull\n"}
+        if any(word.startswith("helper-") for word in words): return self.helper(words)
+        if "logtriage.snapshot=" in "".join(words): return {"out": f"helper-{options.get('--volumes-from', rest)[0]}\n"} if verb == "run" else {}
+        if verb == "container" and "-f" in rest: return {"out": "image\n"}
         if verb == "config": return {"out": json.dumps({"name": "shop", "services": self.config()})}
         if verb == "logs" and "--since" in options: return {"out": "attempting to join\n" * self.joining}
         if verb == "logs": return {"out": "".join(line for name in rest for path in self.home.glob(f"logs/{name}.log") for line in path.open() if re.search("no space|of index", line))}
@@ -251,6 +254,13 @@ class Stack:
                 if name in self.open: self.note("close", self.open.pop(name)[0])
                 if name in self.held: self.note("release", self.held.pop(name))
         if verb in ("stop", "start", "restart", "up"): self.switch(verb, rest, options)
+        return {}
+
+    def helper(self, words):
+        """The container through which the script of a snapshot reads and writes the volume of a node."""
+        service, _, path = next(word for word in words if word.startswith("helper-")).removeprefix("helper-").partition(":")
+        if words[0] == "exec": return self.inside(service, words[2:])
+        if words[0] == "cp": return self.inside(service, ["tar", "-C", path] + (["-cf", "-", "."] if words[-1] == "-" else ["-xf", "-"]))
         return {}
 
     def make_room(self):

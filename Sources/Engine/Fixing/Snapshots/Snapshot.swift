@@ -17,6 +17,8 @@ package struct Snapshot: Equatable, Sendable {
   package struct Part: Hashable, Sendable {
     package enum Kind: String, Sendable {
       case volume, anonymous, bind
+      /// The folder `destination` as the container has it: on any disk, on a tmpfs, or on its mounts.
+      case container, memory, mounts
     }
 
     package var kind: Kind

@@ -45,7 +45,7 @@ package struct SnapshotStore {
     let failure: String?
     do {
       try write(snapshot, identity: identity, to: folder)
-      failure = try runScript(in: folder, progress: progress)
+      failure = try runScript(["take"], in: folder, progress: progress)
     } catch {
       failure = "\(folder) cannot be written: \(error.reason)"
     }
@@ -58,8 +58,7 @@ package struct SnapshotStore {
     return result
   }
 
-  private func write(_ snapshot: Snapshot, identity: String, to folder: String) throws(SystemError)
-  {
+  func write(_ snapshot: Snapshot, identity: String, to folder: String) throws(SystemError) {
     try FileSystem.makeFolders(folder, isPrivate: true)
     try StateFile("\(folder)/\(FixJournal.ownerFile)").write(
       json: [snapshot.project, snapshot.invocation?.folder].compactMap(\.self))
@@ -77,11 +76,12 @@ package struct SnapshotStore {
   }
 
   /// Returns the message of its failure.
-  private func runScript(in folder: String, progress: (String) -> Void) throws(SystemError)
+  func runScript(_ words: [String], in folder: String, progress: (String) -> Void)
+    throws(SystemError)
     -> String?
   {
     let child = try ChildProcess(
-      ["sh", "\(folder)/\(Self.scriptName)", "take"], environment: environment, errors: .kept)
+      ["sh", "\(folder)/\(Self.scriptName)"] + words, environment: environment, errors: .kept)
     var chunk = [UInt8](repeating: 0, count: 4096)
     while case let result = chunk.withUnsafeMutableBytes(child.read), result != .end {
       guard case .bytes(let count) = result else {

@@ -22,7 +22,9 @@ megabytes() { echo "$((($1 + 1023) / 1024)) MB"; }
 # The helper is an idle container with the storage of part N at /snapshot/N. It reads and writes files of any owner.
 
 in_helper() { script=$1; shift; engine exec "$helper" sh -c "$script" sh "$@"; }
-path_of() { say "/snapshot/$1${4:+/$4}"; }
+# These kinds of parts are a folder of the only member, which then serves as the helper.
+is_folder() { [ "$2" = container ] || [ "$2" = memory ] || [ "$2" = mounts ]; }
+path_of() { if is_folder "$@"; then say "$6/."; else say "/snapshot/$1${4:+/$4}"; fi; }
 
 mount_option() {
   source=$3
@@ -159,7 +161,7 @@ await_signs() {
 # Prints NUMBER USED FREE DISK in kilobytes.
 measure_part() {
   used=$(in_helper '[ ! -e "$1" ] || du -sk "$1"' "$(path_of "$@")" 2> /dev/null | awk '{ print $1 }')
-  in_helper 'df -Pk "$1"' "/snapshot/$1" |
+  in_helper 'df -Pk "$1"' "$(path_of "$1" "$2" "" "" "" "$6")" |
     awk -v part="$1 ${used:-0}" 'END { if (NR < 2) exit 1; print part, $(NF - 2), $(NF - 4) }'
 }
 
@@ -174,6 +176,11 @@ require_space_for_archive() {
 }
 
 read_part() {
+  case $2 in
+    container) engine cp "$5:$6/." -; return ;;
+    # The engine copies nothing from a tmpfs.
+    memory) engine exec "$5" tar -C "$6" -cf - .; return ;;
+  esac
   exists=$(in_helper 'if [ -e "$1" ]; then echo yes; else echo no; fi' "$(path_of "$@")") || return
   [ "$exists" = no ] || engine cp "$helper:$(path_of "$@")" -
 }
@@ -189,7 +196,7 @@ save_file() { [ ! -e "$2" ] || [ -e "$folder/file-$1" ] || cp "$2" "$folder/file
 copy_to() {
   folder=$1
   while sleep 5 > /dev/null 2>&1 && is_alive $$; do
-    say "copied $(megabytes "$(du -sk "$folder" | cut -f 1)") of $(megabytes "$total")"
+    say "copied $(megabytes "$(du -sk "$folder" | cut -f 1)")$([ "$total" = 0 ] || say " of $(megabytes "$total")")"
   done 3>&- &
   ticker=$!
   each_part save_part && each_file save_file
@@ -222,11 +229,19 @@ empty_part() {
     for left in "$1"/* "$1"/.[!.]* "$1"/..?*; do [ ! -e "$left" ] && [ ! -L "$left" ] || exit; done' "$(path_of "$@")" "$4"
 }
 
+# Any tar may have written the archive of a folder, and the folder may have further files.
+has_content() {
+  [ $(read_part "$@" | tar -xOf - | wc -c) -ge $(tar -xOf "$folder/$1.tar" | wc -c) ] && return
+  say "The files in $6 are smaller than those in the archive." >&2
+  false
+}
+
 unpack_part() {
   [ -s "$folder/$1.tar" ] || return 0
   set -- "$(dirname "$(path_of "$@")")" "$@"
   in_helper '[ -d "$1" ] || mkdir -p "$1"' "$1" && engine cp --archive=false - "$helper:$1" < "$folder/$2.tar" || return
   shift
+  ! is_folder "$@" || { has_content "$@"; return; }
   found=$(read_part "$@" | cksum) recorded=$(recorded_sum "$1")
   [ "${found#* }" = "${recorded#* }" ] || { say "The files in $6 differ from the archive." >&2; return 1; }
   [ "$found" = "$recorded" ] || say "The files in $6 have the size of the archive, but another checksum. Check their owners."
@@ -324,10 +339,14 @@ begin() {
   trap 'exec >&3 2>&3; fail "Interrupted."' HUP INT TERM
 }
 
+start_guard() {
+  ! command -v setsid > /dev/null || setsid sh "$PWD/${0##*/}" guard $$ < /dev/null > /dev/null 2>&1 3>&- &
+}
+
 take() {
   [ ! -e manifest ] || fail "This snapshot has been taken already."
   begin
-  ! command -v setsid > /dev/null || setsid sh "$PWD/${0##*/}" guard $$ < /dev/null > /dev/null 2>&1 3>&- &
+  start_guard
   engine info -f '{{.ID}}' > engine 2> /dev/null
   open_helper || exit
   require_space_for_archive
@@ -344,7 +363,7 @@ take() {
   await_signs || fail "$title is not ready again after its snapshot."
 }
 
-# Starts the containers again if `take` is killed.
+# Cleans up if the script is killed.
 guard() {
   while is_alive "$1" && [ "$(readlink lock)" = "$1" ]; do sleep 1; done
   [ "$(readlink lock)" != "$1" ] || clean_up 1
@@ -430,7 +449,42 @@ restore() {
   await_signs || fail "$title is not ready yet. Run logtriage to see why."
 }
 
+# These two move the only part to or from an archive outside this folder. They stop and start no container.
+
+# A member that was only started for its mounts has the label of a helper, and so is removed however this run ends.
+use_member() {
+  begin
+  start_guard
+  helper=$members total=0 folder=.
+  rm -f 1.tar
+  remove_helpers "$(inspect "$helper" '{{.Name}}' | tr -d /)"
+}
+
+save() {
+  use_member
+  # A stopped container cannot be measured.
+  ! in_helper true 2> /dev/null || require_space_for_archive
+  copy_to . && finish_archive || exit
+  [ -s 1.tar ] || fail "The folder does not exist."
+  mv 1.tar "$1"
+}
+
+# tar accepts an archive that is cut off between two files. A compressed one has a checksum instead of the final zeros.
+has_end() {
+  ! head -c 262 1.tar | tail -c 5 | grep -q ustar || [ $(tail -c 1024 1.tar | LC_ALL=C tr -d '\000' | wc -c) = 0 ]
+}
+
+load() {
+  use_member
+  ln -s "$1" 1.tar && sizes=$(each_part measure_part) || exit
+  has_end && finish_archive 2> /dev/null || fail "The archive is incomplete or damaged. Nothing was unpacked."
+  require_space_on_volumes
+  each_part unpack_part && { in_helper sync 2> /dev/null || true; }
+}
+
 case ${1-restore} in
+  save) save "$2" ;;
+  load) load "$2" ;;
   take) take ;;
   guard) guard "$2" ;;
   restore) restore ;;

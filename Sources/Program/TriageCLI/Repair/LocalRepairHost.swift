@@ -165,12 +165,44 @@ struct LocalRepairHost: RepairHost {
     snapshot.files.append(journal)
     snapshot.earlierTexts[journal] = cluster.journal.text
     (snapshot.settings, snapshot.clients) = (cluster.settings, cluster.clients)
-    let taken = SnapshotStore(commandContext.environment).take(snapshot) { text in
-      for line in text.split(separator: "\n") { log(String(line)) }
-    }
+    let taken = SnapshotStore(commandContext.environment).take(snapshot, progress: logLines)
     if let script = taken.script { return script }
     guard !isInterrupted else { throw RepairError.interrupted }
     throw RepairError.failed(taken.failure ?? "it is incomplete", next: Self.fileAdvice)
+  }
+
+  func save(_ folder: NodeFolder, as archive: String) throws {
+    try transfer(.save, archive, folder, failing: "the data of \(folder.name) is not saved")
+  }
+
+  func load(_ archive: String, into folder: NodeFolder) throws {
+    try transfer(.load, archive, folder, failing: "\(archive) is not unpacked")
+  }
+
+  private func transfer(
+    _ direction: SnapshotStore.Transfer, _ archive: String, _ folder: NodeFolder,
+    failing outcome: String
+  ) throws {
+    let kind: Snapshot.Part.Kind =
+      switch folder.place {
+      case .container: .container
+      case .memory: .memory
+      case .mounts: .mounts
+      }
+    let snapshot = Snapshot(ofFolder: folder.path, kind, in: folder.container, name: folder.name)
+    let store = SnapshotStore(commandContext.environment)
+    guard let failure = store.transfer(direction, archive, of: snapshot, progress: logLines) else {
+      return
+    }
+    guard !isInterrupted else { throw RepairError.interrupted }
+    throw RepairError.failed(
+      "\(outcome): \(failure)",
+      next: "Keep the containers, their volumes and the archives. Fix that, and run {command} again"
+    )
+  }
+
+  private func logLines(_ text: String) {
+    for line in text.split(separator: "\n") { log(String(line)) }
   }
 
   func lostParts(of project: String) -> (certain: [String], doubtful: [String]) {

@@ -1,5 +1,18 @@
+import Basics
 import JSON
 import Weaviate
+
+/// A folder of a node, for the code that takes snapshots.
+package struct NodeFolder: Sendable {
+  /// On any disk of the container, on a tmpfs, or on the mounts that the container has.
+  package enum Place: Sendable { case container, memory, mounts }
+
+  /// `PROJECT-SERVICE`.
+  package let name: String
+  package let container: String
+  package let path: String
+  package let place: Place
+}
 
 /// Copying the files of nodes to the current folder and back.
 extension ClusterRepair {
@@ -10,36 +23,22 @@ extension ClusterRepair {
   /// With `fromContainer` the data is on no volume, and the node stays stopped.
   package func save(_ wanted: [RepairNode], fromContainer: Bool = false) throws {
     guard !fromContainer else { return try saveFromContainers(wanted) }
-    let restarted = try wanted.filter { try isRunning($0) && !disk(of: $0).isInMemory }
+    let restarted = try wanted.filter { try isRunning($0) && !runsInMemory($0) }
     try requireDataSurvives(.stop, of: restarted)
     let pause: String =
       restarted.isEmpty ? "" : ", which stops and starts \(restarted.list), one at a time"
     try confirm("save the data of \(wanted.list) in this folder\(pause)")
-    for node in wanted { try saveVolume(of: node) }
-  }
-
-  private func saveVolume(of node: RepairNode) throws {
-    let isRunning = try isRunning(node)
-    let isInMemory: Bool = try isRunning && disk(of: node).isInMemory
-    let shards = try isInMemory ? liveShards(of: node) : reachableShards(of: node)
-    try writeArchive(of: node, holding: shards) { file in
-      let arguments = ["-C", node.dataPath, "-cf", "-", "."]
-      // A stop would empty a tmpfs.
-      guard !isInMemory else {
-        try exec(node, ["tar"] + arguments, output: file)
-        return
-      }
+    for node in wanted {
       try run {
-        if isRunning { try stop([node]) }
-        try runWithVolumes(node, "tar", arguments, output: file)
+        try writeArchive(of: node, from: .mounts)
       } finally: {
-        if isRunning { try start([node]) }
+        if restarted.contains(node) { try start([node]) }
       }
     }
   }
 
   private func saveFromContainers(_ wanted: [RepairNode]) throws {
-    var pending: [(node: RepairNode, id: String, keepsStorage: Bool)] = []
+    var pending: [(node: RepairNode, keepsStorage: Bool)] = []
     for var node in wanted {
       guard let container = try container(of: node) else {
         // The container may be removed once its data is saved.
@@ -65,7 +64,7 @@ extension ClusterRepair {
       if isMoved, (try? exec(node, ["ls", "\(node.dataPath)/.loaded"])) != nil {
         host.log("\(node.service) runs with its saved data already")
       } else {
-        pending.append((node, container.id, keepsStorage))
+        pending.append((node, keepsStorage))
       }
     }
     guard !pending.isEmpty else { return }
@@ -74,20 +73,11 @@ extension ClusterRepair {
       Self.pausePlan(clients) + "stop \(pending.map(\.node).list), and save the data in this folder"
     )
     try pause(clients)
-    for (node, id, keepsStorage) in pending {
-      let isRunning = try isRunning(node)
-      let isInMemory: Bool = try isRunning && disk(of: node).isInMemory
+    for (node, keepsStorage) in pending {
+      let isInMemory: Bool = try runsInMemory(node)
       let schema: [JSONValue]? = (try? ownSchema(of: node))?.classes
       let sums: Set<String> = isInMemory ? try checksums(inRunning: node, at: node.dataPath) : []
-      let saved = try writeArchive(of: node, holding: isRunning ? liveShards(of: node) : []) {
-        file in
-        if isInMemory {
-          try exec(node, ["tar", "-C", node.dataPath, "-cf", "-", "."], output: file)
-        } else {
-          if isRunning { try stop([node]) }
-          try docker(["cp", "\(id):\(node.dataPath)/.", "-"], output: file)
-        }
-      }
+      let saved: [ShardCopy] = try writeArchive(of: node, from: .container)
       guard try !isInMemory || checksums(inRunning: node, at: node.dataPath) == sums else {
         throw RepairError.failed(
           "the data of \(node.service) changed while it was saved, so the node keeps running",
@@ -106,27 +96,46 @@ extension ClusterRepair {
     }
   }
 
-  /// Has an archive written and checks it; one without objects never replaces an earlier one.
+  private func runsInMemory(_ node: RepairNode) throws -> Bool {
+    try isRunning(node) && disk(of: node).isInMemory
+  }
+
+  /// Gives some work a folder of the node's container, or with `.mounts` of a new one.
+  private func withFolder(
+    _ path: String, of node: RepairNode, _ place: NodeFolder.Place,
+    _ work: (NodeFolder) throws -> Void
+  ) throws {
+    let name: String = "\(project)-\(node.service)".filter { $0.isAlphanumeric(or: "._-") }
+    // With this label, the snapshot's script removes the container, also after a kill.
+    let label: [String] = ["--label", "logtriage.snapshot=\(name)"]
+    try withPlaceholders(for: place == .mounts ? [node] : [], seconds: 86_400, label) { ids in
+      let id: String = try ids.first ?? container(of: node)?.id ?? node.service
+      try work(NodeFolder(name: name, container: id, path: path, place: place))
+    }
+  }
+
+  /// Stops a node unless that would empty it, and returns the shards in its new archive.
   ///
-  /// Returns the shards in the archive.
+  /// An archive without objects never replaces an earlier one.
   @discardableResult
-  private func writeArchive(
-    of node: RepairNode, holding shards: [ShardCopy], _ write: (String) throws -> Void
-  ) throws -> [ShardCopy] {
-    let file = archive(of: node)
+  private func writeArchive(of node: RepairNode, from onDisk: NodeFolder.Place) throws
+    -> [ShardCopy]
+  {
+    let place: NodeFolder.Place = try runsInMemory(node) ? .memory : onDisk
+    let isRunning: Bool = try isRunning(node)
+    let shards: [ShardCopy] =
+      try place == .mounts ? reachableShards(of: node) : isRunning ? liveShards(of: node) : []
+    if isRunning, place != .memory { try stop([node]) }
+    let file: String = archive(of: node)
     let draft = "\(file).part"
     defer { host.remove(draft) }
-    try write(draft)
-    let retry = "Keep the container and its volume, stop the clients, and run {command} again"
-    guard let size = host.size(of: draft), size > 0 else {
-      throw RepairError.failed(
-        "\(file) is empty; the data of \(node.service) is not saved", next: retry)
-    }
+    try withFolder(node.dataPath, of: node, place) { try host.save($0, as: draft) }
     let saved = try self.shards(in: draft, of: node)
     let missing = Self.missing(shards, in: saved)
     guard missing.isEmpty else {
       throw RepairError.failed(
-        "the archive lacks \(missing.summary); the data is not saved", next: retry)
+        "the archive lacks \(missing.summary); the data is not saved",
+        next: "Keep the container and its volume, stop the clients, and run {command} again")
     }
     if saved.isEmpty, host.size(of: file) ?? 0 > 0,
       case let earlier = try self.shards(in: file, of: node), !earlier.isEmpty
@@ -137,6 +146,7 @@ extension ClusterRepair {
     try keepOlder(file)
     host.remove(file)
     try host.rename(draft, to: file)
+    let size: Int = host.size(of: file) ?? 0
     host.logProgress("saved \(file) (\(size) bytes, \(saved.count) shards with objects)")
     return saved
   }
@@ -166,7 +176,11 @@ extension ClusterRepair {
     }
     let state = try loadState(of: node, in: folder)
     if state == ["loaded"] { return host.log("\(node.service) has its saved data already") }
-    guard state.isEmpty else {
+    // Somebody may have started the node on half of its files.
+    let isInUse: Bool =
+      try container(of: node).map { $0.isRunning && $0.storage.isKept(for: node, in: config) }
+      ?? false
+    guard state.isEmpty || state == ["loading"] && !isInUse else {
       if file == archive(of: node), try isStillOnItsVolume(node) {
         return host.log("the data of \(node.service) is already on its volume")
       }
@@ -177,13 +191,16 @@ extension ClusterRepair {
           + "keep the archive, and end the repair with `\(try abandonment())`")
     }
     try confirm("unpack \(file) into \(folder) of \(node.service)")
-    let unpack = #"mkdir -p "$1"; cd "$1"; touch .loading; tar -xf -; mv .loading .loaded"#
-    try runWithVolumes(node, "sh", Self.shell(unpack, in: ".", [folder]), input: file)
-    guard try loadState(of: node, in: folder) != ["loaded"] else { return }
-    throw refusal(
-      .targetOnNoVolume, "\(folder) of \(node.service) is not on a persistent volume",
-      next: "Keep \(file). Mount a named volume there in the compose file, and run this "
-        + "command again")
+    let marking = #"mkdir -p "$1"; touch "$1/.loading""#
+    try runWithVolumes(node, "sh", Self.shell(marking, in: ".", [folder]))
+    guard try loadState(of: node, in: folder) == ["loading"] else {
+      throw refusal(
+        .targetOnNoVolume, "\(folder) of \(node.service) is not on a persistent volume",
+        next: "Keep \(file). Mount a named volume there in the compose file, and run this "
+          + "command again")
+    }
+    try withFolder(folder, of: node, .mounts) { try host.load(file, into: $0) }
+    try runWithVolumes(node, "sh", Self.shell("mv .loading .loaded", in: folder))
   }
 
   /// Whether a node was only saved along with others, and its volume still has all its shards.
@@ -194,10 +211,10 @@ extension ClusterRepair {
     return Self.missing(saved, in: try shardsInNewContainer(of: node)).isEmpty
   }
 
-  /// What a new container finds in a folder: `loaded`, `used` or nothing.
+  /// What a new container finds in a folder: `loading`, `loaded`, `used` or nothing.
   private func loadState(of node: RepairNode, in folder: String) throws -> [String] {
     let script = """
-      if [ -e "$1/.loading" ]; then :
+      if [ -e "$1/.loading" ]; then echo loading
       elif [ -e "$1/.loaded" ]; then echo loaded
       elif [ -e "$1/raft" ]; then echo used; fi
       """

@@ -40,7 +40,7 @@ extension ClusterRepair {
     if try inspection(of: node).map(DataStorage.init)?.kind == .tmpfs {
       throw refusal(ofTmpfsOn: [node])
     }
-    try withPlaceholders(for: [node], seconds: 600) {
+    try withPlaceholders(for: [node], seconds: 600) { _ in
       try allowingStop(ofArchived: node) { try restart(node) }
     }
   }

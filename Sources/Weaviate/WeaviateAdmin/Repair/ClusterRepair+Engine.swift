@@ -120,14 +120,17 @@ extension ClusterRepair {
   }
 
   /// Runs some work while idle containers hold an address and the volumes of each node.
-  func withPlaceholders(for nodes: [RepairNode], seconds: Int, _ work: () throws -> Void) throws {
+  func withPlaceholders(
+    for nodes: [RepairNode], seconds: Int, _ flags: [String] = [],
+    _ work: (_ ids: [String]) throws -> Void
+  ) throws {
     var ids: [String] = []
     // They remove themselves after a timeout, so a failed removal is ignored.
     defer { if !ids.isEmpty { _ = try? docker(["rm", "-f"] + ids, isCleanup: true) } }
     for node in nodes {
-      ids += try newContainer(node, "-d", ["sleep", "\(seconds)"]).lines.suffix(1)
+      ids += try newContainer(node, ["-d"] + flags, ["sleep", "\(seconds)"]).lines.suffix(1)
     }
-    try work()
+    try work(ids)
   }
 
   // MARK: Temporary settings
@@ -178,22 +181,19 @@ extension ClusterRepair {
   /// Runs a program in a new container with a node's volumes; it works while the node does not.
   @discardableResult
   func runWithVolumes(
-    _ node: RepairNode, _ program: String, _ arguments: [String], input: String? = nil,
-    output: String? = nil
+    _ node: RepairNode, _ program: String, _ arguments: [String], input: String? = nil
   ) throws -> String {
-    try newContainer(
-      node, isComposed ? "-T" : "-i", [program] + arguments, input: input, output: output)
+    try newContainer(node, [isComposed ? "-T" : "-i"], [program] + arguments, input: input)
   }
 
   private func newContainer(
-    _ node: RepairNode, _ mode: String, _ command: [String], input: String? = nil,
-    output: String? = nil
+    _ node: RepairNode, _ mode: [String], _ command: [String], input: String? = nil
   ) throws -> String {
-    let flags: [String] = ["--rm", mode, "--entrypoint"] + command.prefix(1)
+    let flags: [String] = ["--rm"] + mode + ["--entrypoint"] + command.prefix(1)
     let arguments = Array(command.dropFirst())
-    if isComposed { return try composeRun(node, flags, arguments, input: input, output: output) }
+    if isComposed { return try composeRun(node, flags, arguments, input: input) }
     let start: [String] = ["run", "--pull", "never", "--volumes-from", node.service]
-    return try docker(start + flags + [node.image] + arguments, input: input, output: output)
+    return try docker(start + flags + [node.image] + arguments, input: input)
   }
 
   /// Runs a script with lines as its input, for lists that are too long for arguments.

@@ -245,7 +245,7 @@ extension ClusterRepair {
     let highest = addresses(of: nodes).last
     try run {
       try stop(nodes)
-      try withPlaceholders(for: nodes, seconds: 120) {
+      try withPlaceholders(for: nodes, seconds: 120) { _ in
         try blockingAddresses(through: highest, except: [], startFounderFirst)
         isStarted = true
         try waitOrRestartLeader()

@@ -25,6 +25,9 @@ package protocol RepairHost: Sendable {
   func setEnvironment(_ values: [String: [String: String?]]) throws
   /// Copies the data of stopped nodes and their compose files, and returns the restore script's path.
   func take(_ snapshot: ClusterSnapshot) throws -> String
+  /// These copy between a folder and an archive in the current folder, and read the copy back.
+  func save(_ folder: NodeFolder, as archive: String) throws
+  func load(_ archive: String, into folder: NodeFolder) throws
   /// The parts of collections that a diagnosis of a project finds lost; only its logs show some.
   func lostParts(of project: String) -> (certain: [String], doubtful: [String])
   /// Changes what is kept about the damage of a node, and returns the result.

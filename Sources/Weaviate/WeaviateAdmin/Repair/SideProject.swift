@@ -66,19 +66,18 @@ extension ClusterRepair {
   /// Calls `compose run` for a node, with its volumes and without its fixed addresses.
   @discardableResult
   func composeRun(
-    _ node: RepairNode, _ flags: [String], _ command: [String] = [], input: String? = nil,
-    output: String? = nil
+    _ node: RepairNode, _ flags: [String], _ command: [String] = [], input: String? = nil
   ) throws -> String {
     let run: [String] = ["run"] + noPull + ["--no-deps"] + flags + [node.service] + command
     let service: JSONValue = config["services"]?[node.service] ?? .null
     guard SideProject.isNeeded(for: service, dataPath: node.dataPath),
       let mounts = try inspection(of: node)?["Mounts"]?.elements
-    else { return try docker(["compose"] + options.compose + run, input: input, output: output) }
+    else { return try docker(["compose"] + options.compose + run, input: input) }
     let file = ".logtriage-project.json"
     defer { host.remove(file) }
     try host.write(SideProject.changing(node.service, in: config, mounts: mounts).line, to: file)
     let mode: [String] = options.compose.filter { $0 == "--compatibility" }
     let start: [String] = ["compose", "-p", project, "-f", file] + mode
-    return try docker(start + run, input: input, output: output)
+    return try docker(start + run, input: input)
   }
 }

@@ -86,6 +86,12 @@ private struct OneNode: RepairHost, NodeTransport {
   func take(_ snapshot: ClusterSnapshot) throws -> String {
     throw RepairError.unexpected("no disk")
   }
+  func save(_ folder: NodeFolder, as archive: String) throws {
+    throw RepairError.unexpected("no disk")
+  }
+  func load(_ archive: String, into folder: NodeFolder) throws {
+    throw RepairError.unexpected("no disk")
+  }
   func lostParts(of project: String) -> (certain: [String], doubtful: [String]) { ([], []) }
   func damage(of service: String, in project: String?, _ change: (inout KnownDamage) -> Void)
     -> KnownDamage
