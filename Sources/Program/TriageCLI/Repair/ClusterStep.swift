@@ -59,7 +59,7 @@ enum ClusterStep {
     calls.distinct(by: \.verb).flatMap { call -> [String] in
       guard let words = try? parse(call, timeout: nil) else { return [] }
       return (try? call.verb.forecast(repair(words, context), words)) ?? []
-    }
+    }.distinct()
   }
 
   /// Does some work on the cluster that the options select.

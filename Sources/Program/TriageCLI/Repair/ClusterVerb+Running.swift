@@ -14,7 +14,8 @@ extension ClusterVerb {
   func forecast(_ repair: ClusterRepair, _ words: CommandWords) throws -> [String] {
     switch self {
     case .setAside: try repair.forecast(settingAside: repair.nodes(words.operands))
-    case .up: try repair.forecastOfStart()
+    case .up, .restart: try repair.forecastOfStart()
+    case .readdress where words.has("--now"): try repair.forecastOfStart()
     case .fill: repair.forecastOfFill()
     case .rebuildIndex:
       try repair.forecastOfRebuild(

@@ -45,6 +45,7 @@ extension ClusterRepair {
     try confirm("restart \(full.list) once there is free space, and replace partly written data")
     try host.write(work.text, to: Work.path)
     try requireRoom(stillFull, of: full)
+    try protectFromMissedDeletes(starting: full)
     var inMemory: [RepairNode] = []
     for node in full {
       guard try disk(of: node).isInMemory else {

@@ -103,7 +103,9 @@ extension ClusterRepair {
       }
       try requireStartable(nodes)
       try confirm("start all nodes, and continue with the rebuild")
+      try protectFromMissedDeletes(starting: nodes)
       try startAll()
+      try finishStart()
     }
     try wait(for: nodes)
     let found: [OpenIndex] = try testedIndexes(through: nodes)

@@ -235,6 +235,7 @@ extension ClusterRepair {
     try requireStartable(onDisk)
     try requireDataSurvives(.recreation, of: onDisk)
     if !onDisk.isEmpty { try confirm("apply the compose file to \(onDisk.list)") }
+    try protectFromMissedDeletes(starting: onDisk)
     for node in onDisk { try up([node], alone: true) }
     try rejoin(onDisk)
     try onDisk.count < wanted.count ? makeWritable() : waitUntilWritable()

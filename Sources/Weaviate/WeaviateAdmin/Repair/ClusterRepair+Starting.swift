@@ -42,7 +42,7 @@ extension ClusterRepair {
     package var builds: Bool = false
     package var pulls: Bool = false
 
-    package init() {}
+    package init(renewed: [RepairNode] = []) { self.renewed = renewed }
   }
 
   /// Does what `docker compose up -d` does, with the nodes first and at their old addresses.
@@ -58,7 +58,7 @@ extension ClusterRepair {
     try requireDataSurvives(.recreation, of: part?.renewed ?? allServers)
     let exposure: StartExposure = try exposureOfStart()
     if exposure == .replication { try requireReplicationSwitch(renewing: part?.renewed ?? nodes) }
-    for line in options.isConfirmed ? [] : try forecastOfStart() { host.log(line) }
+    try logForecastOfStart()
     let change: String = part?.renewed == [] ? "" : "apply the compose file, and "
     try confirm("\(change)start the nodes with their old addresses")
     // The start waits for the nodes then, and they wait for their modules.
@@ -186,7 +186,9 @@ extension ClusterRepair {
   package func rejoin(_ wanted: [RepairNode]) throws {
     for node in wanted where !node.hasJoin && nodes.contains(where: \.hasJoin) {
       guard try !waitUntil("ready", node, within: 40),
-        let other = try nodes.first(where: { try $0.hasJoin && !disk(of: $0).isInMemory })
+        let other = try nodes.first(where: {
+          try $0.hasJoin && isRunning($0) && !disk(of: $0).isInMemory
+        })
       else { continue }
       try confirm("restart \(other.service), so that it contacts \(node.service)")
       try restart(other)
@@ -197,6 +199,9 @@ extension ClusterRepair {
 
   /// Applies the compose file to one node after the other, each when the last one is back.
   package func rollingRestart() throws {
+    guard try exposureOfStart() != .replication else {
+      return try upProject(only: PartialStart(renewed: nodes))
+    }
     try requireRestartable(nodes)
     try requireDataSurvives(.recreation, of: nodes)
     try confirm("apply the compose file to \(nodes.list), one at a time")
@@ -214,6 +219,7 @@ extension ClusterRepair {
         throw RepairError.unexpected("\(problem); the other nodes were left as they are")
       }
     }
+    try finishStart()
   }
 
   // MARK: Addresses
@@ -239,8 +245,14 @@ extension ClusterRepair {
       }
     }
     try requireRestartable(nodes)
+    let isExposed: Bool = try exposureOfStart() == .replication
+    // Inside a larger command, its own start has protected the nodes.
+    let needsSwitch: Bool = isExposed && !hasConfirmedPlan
+    if needsSwitch { try requireReplicationSwitch(renewing: []) }
+    try logForecastOfStart()
     try confirm("stop \(nodes.list), and start them with new IP addresses")
-    try protectFromMissedDeletes(starting: nodes)
+    if needsSwitch { try startWithoutReplication(PartialStart()) }
+    if !isExposed { try protectFromMissedDeletes(starting: nodes) }
     var isStarted = false
     let highest = addresses(of: nodes).last
     try run {

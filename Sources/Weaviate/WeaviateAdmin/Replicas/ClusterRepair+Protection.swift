@@ -6,21 +6,30 @@ extension ClusterRepair {
   /// Protects the collections before these nodes start; it does nothing unless one of them is down.
   ///
   /// Without a quorum the schema cannot be changed. It then stops the clients, and leaves the rest
-  /// to `finishStart`.
+  /// to `finishStart`. It refuses where async replication would be faster.
   func protectFromMissedDeletes(starting started: [RepairNode]) throws {
     guard nodes.count > 1, try !started.allSatisfy({ try isReady($0) }), try !journal().isOpen
     else { return }
     let exposure: StartExposure = try exposureOfStart()
-    if exposure == .replication, try !journal().pausesReplication {
-      host.log(
-        "warning: async replication can undo deletes that a stopped node has missed; only "
-          + "`\(command("up --yes"))` switches it off for a start")
-    }
+    if exposure == .replication, try mayReplicate(isEnabled: true) { throw refusalOfPlainStart }
     let ready: [RepairNode] = try readyNodes()
     if !ready.isEmpty { return try protect(through: ready) }
     guard exposure != .none else { return }
     try record { $0.awaitsProtection = true }
     try holdClients()
+  }
+
+  /// A node whose files are damaged cannot take part in the start with async replication off.
+  private var refusalOfPlainStart: RepairError {
+    refusal(
+      .startUnprotected,
+      "a node may have missed deletes, which async replication can undo as soon as it starts",
+      next:
+        "If all nodes can start, run `\(command("up --no-recreate --yes"))`, and then {command} "
+        + "again. If not, stop all clients, set \(Self.replicationSwitch)=true for all nodes (it works "
+        + "from 1.26.14, 1.27.11 and 1.28.5), and run `\(command("up --yes", nodes.services))`, "
+        + "which may fail. Run {command} again, and `\(command("fill --read --yes"))`. Before you "
+        + "remove the variable, stop the nodes, and before 1.38 delete each shard's hashtree*/*.ht")
   }
 
   /// Sets the manual strategy where it is needed, and stops the clients unless that is in force.

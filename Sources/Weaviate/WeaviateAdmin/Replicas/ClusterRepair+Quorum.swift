@@ -61,6 +61,10 @@ extension ClusterRepair {
     ]
   }
 
+  func logForecastOfStart() throws {
+    for line in options.isConfirmed ? [] : try forecastOfStart() { host.log(line) }
+  }
+
   // MARK: The steps
 
   /// Refuses unless all nodes can start with the switch; only the `renewed` ones may get edits.
@@ -136,9 +140,7 @@ extension ClusterRepair {
       try stop(nodes)
       // The server would trust these files, which it has not updated meanwhile.
       for node in cached { try script("rm -f ./*/*/hashtree*/*.ht", on: node) }
-      var all = PartialStart()
-      all.renewed = nodes
-      try up(all, starting: [])
+      try up(PartialStart(renewed: nodes), starting: [])
       try record { $0.pausesReplication = false }
       host.remove(Self.temporaryFile)
       try mendSwap()

@@ -85,7 +85,28 @@ struct LostQuorumTests {
     #expect(project.cluster.host.entries(of: ".") == [])
   }
 
+  @Test(arguments: [true, false])
+  func `A restart and new addresses take the same steps`(isRestart: Bool) throws {
+    let project: LaggingProject = project()
+    let repair: ClusterRepair = try project.cluster.repair()
+    try isRestart ? repair.rollingRestart() : repair.readdress(isCertain: true)
+    #expect(project.events.prefix(2) == ["stop app", "up 1 2 3 with the switch"])
+    try expectRepaired(project)
+  }
+
   // MARK: Refusals
+
+  @Test(arguments: [true, false])
+  func `A repair of files starts no node that async replication could reach`(isAsync: Bool) throws {
+    let project: LaggingProject = project(Collection(release: .v36, isAsync: isAsync))
+    let repair: ClusterRepair = try project.cluster.repair()
+    do {
+      try repair.whileStopped(repair.nodes[2]) {}
+      #expect(!isAsync && project.events == ["stop app", "stop 3", "start 3"])
+    } catch RepairError.refused(.startUnprotected, _, let next) {
+      #expect(isAsync && project.events == [] && next.contains("ASYNC_REPLICATION_DISABLED=true"))
+    }
+  }
 
   @Test func `A release without the switch is refused`() {
     let project: LaggingProject = project(Collection(release: .v27, isAsync: true))
