@@ -54,9 +54,12 @@ extension ClusterRepair {
   struct Leftovers {
     /// For each node with old data, its paths in the container.
     var onNodes: [(service: String, paths: [String])] = []
+    /// The folders `damaged` with a replica that could not be read when it was moved there.
+    var uncompared: [(service: String, path: String)] = []
     /// Those in this folder.
     var files: [String] = []
 
+    /// Whether there is nothing that may be removed.
     var isEmpty: Bool { onNodes.isEmpty && files.isEmpty }
   }
 
@@ -67,7 +70,13 @@ extension ClusterRepair {
     let own: [String] = try collections(on: nodes[0]).map { $0.name.lowercased() }
     for node in nodes {
       let listing: [String] = ["sh"] + Self.shell(Self.listLeftovers, in: node.dataPath)
-      let names: [String] = ((try? exec(node, listing))?.lines ?? []).filter { !own.contains($0) }
+      var names: [String] = ((try? exec(node, listing))?.lines ?? []).filter { !own.contains($0) }
+      if names.contains("damaged"),
+        (try? exec(node, ["sh"] + Self.shell(Self.testMarks, in: node.dataPath))) == nil
+      {
+        found.uncompared.append((node.service, "\(node.dataPath)/damaged"))
+        names.removeAll { $0 == "damaged" }
+      }
       if !names.isEmpty {
         found.onNodes.append((node.service, names.map { "\(node.dataPath)/\($0)" }))
       }
@@ -87,6 +96,13 @@ extension ClusterRepair {
       let removal: [String] = ["docker"] + prefix + ["exec", service, "rm", "-r"]
       return ("old data on \(service)", Self.shellLine(keepsData ? paths : removal + paths))
     }
+    for (service, path) in left.uncompared {
+      items.append(
+        (
+          "replicas on \(service) that were not compared; keep them, as they may have the only copy of some objects",
+          path
+        ))
+    }
     let wereArchivesEmpty: Bool = journal.stage != .none && journal.inventory.shards.isEmpty
     let hasOldFiles: Bool =
       !items.isEmpty || !wereArchivesEmpty && left.files.contains { $0.hasSuffix(".tar") }
@@ -101,7 +117,8 @@ extension ClusterRepair {
     }
     guard !items.isEmpty else { return false }
     let advice: String =
-      keepsData ? "keep the files" : "remove each when you are sure that nothing is missing"
+      keepsData || left.isEmpty && !left.uncompared.isEmpty
+      ? "keep the files" : "remove each when you are sure that nothing is missing"
     host.log("the repair left these files and settings; \(advice):")
     for item in items {
       host.log("  \(item.what):")
@@ -117,6 +134,11 @@ extension ClusterRepair {
       $0 == path || $0.hasPrefix("\(path).") && Int($0.dropFirst(path.count + 1)) != nil
     }
   }
+
+  /// Fails unless each replica in `damaged` has the mark of `moveToDamaged`.
+  private static let testMarks = #"""
+    for f in damaged/*; do [ ! -e "$f" ] || [ -e "damaged/.${f##*/}.compared" ]; done
+    """#
 
   private static let listLeftovers = #"""
     for f in before-repair damaged raft.broken* */*/*.broken*; do

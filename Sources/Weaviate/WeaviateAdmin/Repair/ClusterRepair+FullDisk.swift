@@ -98,12 +98,16 @@ extension ClusterRepair {
   }
 
   private func canBeRefilled(_ node: RepairNode) throws -> Bool {
-    try collections(on: readyNode()).allSatisfy { try othersHold($0, of: node) }
+    try collections(on: readyNode()).allSatisfy { collection in
+      try isOpen(CopyPartition(collection: collection.name), on: node)
+        && othersHold(collection, of: node)
+    }
   }
 
   /// Moves a replica aside if the others hold all of it and a second copy has room.
   private func replace(_ collection: CollectionSchema, on node: RepairNode) throws -> Bool {
     let folder = collection.name.lowercased()
+    let isCompared: Bool = try isOpen(CopyPartition(collection: collection.name), on: node)
     guard try othersHold(collection, of: node),
       let size = try script(#"du -sk "$1" | cut -f 1"#, on: node, [folder]).first.flatMap({
         Int($0)
@@ -112,7 +116,9 @@ extension ClusterRepair {
     else { return false }
     host.log(
       "moving the replica of \(collection.name) on \(node.service) into the folder named damaged")
-    try whileStopped(node, renews: true) { try script(Self.moveToDamaged, on: node, [folder]) }
+    try whileStopped(node, renews: true) {
+      try moveToDamaged([folder], on: node, isCompared: isCompared)
+    }
     _ = try waitUntil("ready", node, within: 60)
     return true
   }

@@ -62,7 +62,7 @@ extension ClusterRepair {
       let own = replicas.filter { $0.node == node }
       let folders = Set(own.map { movesCollection && damaged.count == 1 ? $0.folder : $0.shard })
       guard !folders.isEmpty else { continue }
-      try script(Self.moveToDamaged, on: node, folders.sorted())
+      try moveToDamaged(folders.sorted(), on: node)
       try restart(node)
     }
     for node in damaged {
@@ -106,7 +106,7 @@ extension ClusterRepair {
     try confirm(
       "move the replica of \(name) on \(node.service) into the folder named damaged, and fill it again"
     )
-    try whileStopped(node) { try script(Self.moveToDamaged, on: node, [folder]) }
+    try whileStopped(node) { try moveToDamaged([folder], on: node, isCompared: true) }
     try rejoin([node])
     try readRepair(emptied: [name: [node.service]])
   }
@@ -124,10 +124,16 @@ extension ClusterRepair {
     }
   }
 
-  static let moveToDamaged = #"""
-    mkdir -p damaged; for f; do to=damaged/${f##*/}; [ ! -e "$to" ] || to=$to.$(date +%s)
-      mv "./$f" "$to"; done
-    """#
+  /// Moves replicas aside; only those whose content was compared get the mark that permits a removal.
+  func moveToDamaged(_ folders: [String], on node: RepairNode, isCompared: Bool = false) throws {
+    let moving = #"""
+      is_compared=$1; shift; mkdir -p damaged
+      for f; do name=${f##*/}; [ ! -e "damaged/$name" ] || name=$name.$(date +%s)
+        mark=damaged/.$name.compared; rm -f "$mark"; mv "./$f" "damaged/$name"
+        [ "$is_compared" = false ] || touch "$mark"; done
+      """#
+    try script(moving, on: node, ["\(isCompared)"] + folders)
+  }
 
   private static let moveSegments = #"""
     for f; do shard=${f%/lsm/objects/*}; name=${f##*/}; to=damaged/${shard##*/}
@@ -176,7 +182,7 @@ extension ClusterRepair {
           try confirm(
             "move the replica of \(collection.name) on \(node.service) into the folder named damaged"
           )
-          try whileStopped(node) { try script(Self.moveToDamaged, on: node, [folder]) }
+          try whileStopped(node) { try moveToDamaged([folder], on: node) }
         } else {
           let isUnfinished = unfinished.contains { Self.damagedIndex(in: $0)?.folder == folder }
           guard isClosed || isUnfinished else { continue }
