@@ -111,13 +111,17 @@ extension ClusterRepair {
     let present = Set(try collections(on: nodes[0]).map(\.name))
     var absent: [String: [String]] = ids
     for (collection, own) in ids where present.contains(collection) {
-      absent[collection] = try own.filter { id in
-        let path: String = HTTPRequest.readOnlyPath(ofObject: id, in: collection)
-        let response = try sendUntilAnswered(nodes[0], path) { [200, 404].contains($0.status) }
-        return response.status == 404
-      }
+      absent[collection] = try self.absent(own, in: CopyPartition(collection: collection))
     }
     return absent
+  }
+
+  func absent(_ ids: [String], in partition: CopyPartition) throws -> [String] {
+    try ids.filter { id in
+      let path: String = HTTPRequest.readOnlyPath(
+        ofObject: id, in: partition.collection, tenant: partition.tenant)
+      return try sendUntilAnswered(nodes[0], path) { [200, 404].contains($0.status) }.status == 404
+    }
   }
 
   /// The command that copies from open old data what the cluster lacks; nil if nothing is missed.

@@ -58,7 +58,8 @@ extension ClusterRepair {
     if let unaccounted { verdict.shortfalls.append(unaccounted) }
     let vanished: String? = ended.vanishedNote(serveOld: command("serve-old"))
     if let vanished { verdict.shortfalls.append(vanished) }
-    verdict.shortfalls += ended.guessedSettings
+    let undecided: [String] = try ConflictBackup.vanished(of: self)
+    verdict.shortfalls += undecided + ended.guessedSettings
     verdict.remarks += check.unlisted.sorted().prefix(10).map(ReadCheck.remark)
     let holders: [String] = verdict.losses.isEmpty ? [] : nodes.filter(showsOldData).services
     if !holders.isEmpty {
@@ -75,6 +76,7 @@ extension ClusterRepair {
     if let onlyInOldData { verdict.remarks.append(onlyInOldData) }
     let isInDoubt: Bool =
       !verdict.losses.isEmpty || unaccounted != nil || vanished != nil || onlyInOldData != nil
+      || !undecided.isEmpty
     verdict.remarks += check.content.vectorRemarks
     let leftovers: Leftovers = check.leftovers ?? Leftovers()
     let keepsData: Bool =

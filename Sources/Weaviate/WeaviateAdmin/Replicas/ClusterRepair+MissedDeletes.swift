@@ -60,6 +60,9 @@ extension ClusterRepair {
       if !suspected.isEmpty { try holdClients() }
       try finishRewrite(consent)
       try clear(suspected, of: &cleared, inactiveTenants: inactive, consent)
+      for note in try ConflictBackup.vanished(of: self, where: cleared.contains) {
+        host.log("warning: \(note)")
+      }
     } finally: {
       try resumeClientsUnlessRepairing()
     }

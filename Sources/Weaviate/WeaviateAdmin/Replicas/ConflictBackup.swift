@@ -12,6 +12,8 @@ struct ConflictBackup {
 
   private static let indexName = "index.tsv"
   private static let deletedName = "deleted.tsv"
+  /// It lists the saved objects about which nobody has decided.
+  private static let openName = "open.tsv"
   private static let header =
     "decision\tcollection\ttenant\tid\theld by\tdeleted on\tlast write\tlast delete\tproposal"
 
@@ -22,7 +24,8 @@ struct ConflictBackup {
   /// Saves every object that still has a holder, unless the last folder has the same ones.
   init(saving conflicts: [DeleteConflict], with repair: ClusterRepair) throws {
     self.repair = repair
-    let (last, next) = SavedObjectFiles.folders("\(repair.project)-conflicts-", of: repair)
+    let (all, next) = Self.folders(of: repair)
+    let last: String = all.last ?? next
     let earlier: [String: String] = Self.decisions(
       inIndex: repair.host.read("\(last)/\(Self.indexName)") ?? "")
     var marks: [String: DeleteConflict.Resolution] = [:]
@@ -39,7 +42,11 @@ struct ConflictBackup {
       && Self.deletedKeys(in: last, of: repair)?.isEmpty == true
       && !SavedObjectFiles(at: last, with: repair).isEmpty
     folder = isSaved ? last : next
-    guard !isSaved else { return }
+    if !isSaved { try save(conflicts) }
+    try Self.change(Self.openName, in: folder, of: repair) { $0.formUnion(conflicts.map(\.key)) }
+  }
+
+  private func save(_ conflicts: [DeleteConflict]) throws {
     var saved: Set<String> = []
     try files.save(conflicts) { conflict in
       let response: [UInt8]? = try copy(of: conflict)
@@ -55,8 +62,61 @@ struct ConflictBackup {
 
   /// Lists the objects that a restore of this folder brings back.
   func recordDeletion(of conflicts: [DeleteConflict]) throws {
-    let lines: [String] = conflicts.map { $0.key + "\n" }
-    try repair.host.write(lines.joined(), to: "\(folder)/\(Self.deletedName)")
+    try Self.change(Self.deletedName, in: folder, of: repair) { $0.formUnion(conflicts.map(\.key)) }
+  }
+
+  /// Notes in all folders that the user's decision about these objects holds.
+  func settle(_ conflicts: [DeleteConflict]) throws {
+    for folder in Self.folders(of: repair).all {
+      try Self.change(Self.openName, in: folder, of: repair) { $0.subtract(conflicts.map(\.key)) }
+    }
+  }
+
+  /// A sentence for each folder with objects that have vanished without a decision.
+  ///
+  /// The replicas of the chosen collections must agree; an object that they hold needs no decision.
+  static func vanished(of repair: ClusterRepair, where isChosen: (String) -> Bool = { _ in true })
+    throws -> [String]
+  {
+    try folders(of: repair).all.compactMap { folder in
+      let open: [String] = repair.host.read("\(folder)/\(openName)")?.lines ?? []
+      guard !open.isEmpty else { return nil }
+      var (asked, gone) = ([String](), [String]())
+      for collection in try repair.collections(on: repair.nodes[0]) where isChosen(collection.name)
+      {
+        for partition in try repair.partitions(of: collection, on: repair.nodes[0]) {
+          let stem: String = partition.key(ofObject: "")
+          let ids: [String] = open.filter { $0.hasPrefix(stem) }.map {
+            String($0.dropFirst(stem.count))
+          }.filter(ReplicaDifference.isID)
+          asked += ids.map(partition.key)
+          gone += try repair.absent(ids, in: partition).map(partition.key)
+        }
+      }
+      try change(openName, in: folder, of: repair) { $0 = $0.subtracting(asked).union(gone) }
+      try change(deletedName, in: folder, of: repair) { $0.formUnion(gone) }
+      guard !gone.isEmpty else { return nil }
+      return
+        "\(Phrase.count(gone.count, "object")) vanished while waiting for your decision about missed deletes; "
+        + "`\(repair.command("fill --yes", ["--restore", folder]))` writes the saved copies, and "
+        + "`\(ClusterRepair.shellLine(["rm", "\(folder)/\(openName)"]))` ends this warning"
+    }
+  }
+
+  private static func folders(of repair: ClusterRepair) -> (all: [String], next: String) {
+    SavedObjectFiles.folders("\(repair.project)-conflicts-", of: repair)
+  }
+
+  /// Changes a file with one key on each line.
+  private static func change(
+    _ name: String, in folder: String, of repair: ClusterRepair,
+    _ change: (inout Set<String>) -> Void
+  ) throws {
+    let before = Set(repair.host.read("\(folder)/\(name)")?.lines ?? [])
+    var after: Set<String> = before
+    change(&after)
+    guard after != before else { return }
+    try repair.host.write(after.sorted().map { $0 + "\n" }.joined(), to: "\(folder)/\(name)")
   }
 
   /// The keys of the objects that a repair has deleted; nil for anything but a folder with an index.

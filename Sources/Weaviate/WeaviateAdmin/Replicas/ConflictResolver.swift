@@ -44,9 +44,11 @@ struct ConflictResolver {
         try repair.requirePermissionToChangeSettings(of: name)
       }
     }
+    try backup.settle(found.filter { decisions[$0.key] == .delete })
     try delete(plan.deleted, backup)
     try keep(plan.written, backup)
     try keepByReading(plan.read, backup)
+    try backup.settle(plan.written + plan.read)
     return (plan.open, plan.open.isEmpty ? nil : question.refusal(leavingOpen: plan.open))
   }
 

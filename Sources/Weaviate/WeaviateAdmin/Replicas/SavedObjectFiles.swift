@@ -15,11 +15,13 @@ struct SavedObjectFiles {
     self.repair = repair
   }
 
-  /// The last folder whose name is the stem and a number, and the next one.
-  static func folders(_ stem: String, of repair: ClusterRepair) -> (last: String, next: String) {
-    var number = 1
-    while repair.host.size(of: "\(stem)\(number)/.gitignore") != nil { number += 1 }
-    return ("\(stem)\(number - 1)", "\(stem)\(number)")
+  /// The folders whose name is the stem and a number, and the next one.
+  static func folders(_ stem: String, of repair: ClusterRepair) -> (all: [String], next: String) {
+    var all: [String] = []
+    while case let next = "\(stem)\(all.count + 1)",
+      repair.host.size(of: "\(next)/.gitignore") != nil
+    { all.append(next) }
+    return (all, "\(stem)\(all.count + 1)")
   }
 
   private var paths: [String] {

@@ -196,6 +196,22 @@ struct MissedDeleteTests {
     #expect(cluster.collection.replicas[2][101]?.content == cluster.collection.acknowledged[101])
   }
 
+  @Test(arguments: [true, false])
+  func `Objects that vanish before an answer are named with their way back`(vanishes: Bool) throws {
+    let cluster = LaggingCluster(Collection().lagging(.batchDelete, 100..<103))
+    #expect(throws: RepairError.self) { try cluster.repair().readRepair() }
+    if vanishes { cluster.change { $0.apply(.delete, to: [101]) } }
+    try cluster.repair(.delete).readRepair()
+    let advice = "`logtriage cluster fill --yes --restore weaviate-conflicts-1` writes"
+    func isNamed() throws -> Bool {
+      try cluster.repair().verify(orphans: false, lost: []).line.contains(advice)
+    }
+    #expect(cluster.host.printed.contains(advice) == vanishes)
+    #expect(try isNamed() == vanishes)
+    try cluster.repair().restoreObjects(from: "weaviate-conflicts-1")
+    #expect(try !isNamed())
+  }
+
   // MARK: Deleting
 
   @Test(arguments: [Collection.Change.delete, .batchDelete], [true, false])
