@@ -205,7 +205,7 @@ struct LocalRepairHost: RepairHost {
     for line in text.split(separator: "\n") { log(String(line)) }
   }
 
-  func lostParts(of project: String) -> (certain: [String], doubtful: [String]) {
+  func diagnose(_ project: String) -> (certain: [String], doubtful: [String]) {
     let environment = commandContext.environment
     guard let knowledge = try? TriageKnowledge(environment, adding: [], inputs: []) else {
       return ([], [])

@@ -107,7 +107,7 @@ extension ClusterRepair {
 
   /// Writes the lost parts to the journal: the logs that show them go with their containers.
   private func recordLostParts(named: [String]) throws {
-    let found = isComposed ? host.lostParts(of: project) : (certain: [], doubtful: [])
+    let found = isComposed ? host.diagnose(project) : (certain: [], doubtful: [])
     for part in named + found.certain { try recordLoss("data of \(part) is lost") }
     let doubtful: [String] = found.doubtful.map { "data of \($0) may be lost" }
     try record { $0.doubtfulLosses = ($0.doubtfulLosses + doubtful).distinct() }

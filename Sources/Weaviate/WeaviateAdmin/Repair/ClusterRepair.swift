@@ -34,6 +34,7 @@ package struct ClusterRepair: Sendable {
   /// What one command has found out so far.
   final class Memory: Sendable {
     let isConfirmed = Atomic<Bool>(false)
+    let hasDiagnosed = Atomic<Bool>(false)
     let hasNamedHold = Atomic<Bool>(false)
     /// The base URL of each service.
     let routes = Mutex<[String: String]>([:])

@@ -1,6 +1,7 @@
 import Basics
 import Findings
 import JSON
+import Synchronization
 import Weaviate
 
 /// A vector index, as the test through one node shows it.
@@ -193,7 +194,12 @@ extension ClusterRepair {
   private func remember(_ readings: [IndexReading], of node: RepairNode) throws {
     let run: Int = try runStart(of: node)
     // No report may have seen the kill, and it matters only where a test is unknown.
-    let isAfterKill: Bool = try readings.contains { $0.result.reason != nil } && showsKill(node)
+    let isUndecided: Bool = readings.contains { $0.result.reason != nil }
+    // The next report would find it in the engine's events, and contradict this command.
+    if isUndecided, isComposed, !memory.hasDiagnosed.exchange(true, ordering: .relaxed) {
+      host.diagnose(project)
+    }
+    let isAfterKill: Bool = try isUndecided && showsKill(node)
     damage(of: node) { known in
       if isAfterKill { known.noteKill(before: run) }
       known.note(readings, in: run)

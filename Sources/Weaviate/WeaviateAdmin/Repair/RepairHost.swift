@@ -28,8 +28,9 @@ package protocol RepairHost: Sendable {
   /// These copy between a folder and an archive in the current folder, and read the copy back.
   func save(_ folder: NodeFolder, as archive: String) throws
   func load(_ archive: String, into folder: NodeFolder) throws
-  /// The parts of collections that a diagnosis of a project finds lost; only its logs show some.
-  func lostParts(of project: String) -> (certain: [String], doubtful: [String])
+  /// Diagnoses a project, which notes its kills, and returns the parts of collections that are lost.
+  @discardableResult
+  func diagnose(_ project: String) -> (certain: [String], doubtful: [String])
   /// Changes what is kept about the damage of a node, and returns the result.
   func damage(of service: String, in project: String?, _ change: (inout KnownDamage) -> Void)
     -> KnownDamage

@@ -64,7 +64,7 @@ private final class FakeHost: RepairHost, NodeTransport {
   func load(_ archive: String, into folder: NodeFolder) throws {
     throw RepairError.unexpected("no disk")
   }
-  func lostParts(of project: String) -> (certain: [String], doubtful: [String]) { ([], []) }
+  func diagnose(_ project: String) -> (certain: [String], doubtful: [String]) { ([], []) }
   func damage(of service: String, in project: String?, _ change: (inout KnownDamage) -> Void)
     -> KnownDamage
   {

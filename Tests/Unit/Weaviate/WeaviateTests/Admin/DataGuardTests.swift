@@ -92,7 +92,7 @@ private struct OneNode: RepairHost, NodeTransport {
   func load(_ archive: String, into folder: NodeFolder) throws {
     throw RepairError.unexpected("no disk")
   }
-  func lostParts(of project: String) -> (certain: [String], doubtful: [String]) { ([], []) }
+  func diagnose(_ project: String) -> (certain: [String], doubtful: [String]) { ([], []) }
   func damage(of service: String, in project: String?, _ change: (inout KnownDamage) -> Void)
     -> KnownDamage
   {

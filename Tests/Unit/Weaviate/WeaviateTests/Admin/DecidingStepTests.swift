@@ -68,6 +68,20 @@ struct DecidingStepTests {
     #expect(try node.verify().isWhole)
   }
 
+  @Test func oneRebuildEndsTheKillsThatOnlyTheEngineRemembers() throws {
+    let nodes = SimulatedCluster([.init(), .init()], settings: Obstacle.multiVector.settings)
+    nodes.killsInEvents.withLock { $0 = ["weaviate-1", "weaviate-2"] }
+    try nodes.rebuild()
+    #expect(nodes.printed.contains("requested a rebuild"))
+    #expect(try nodes.verify().isWhole && nodes.verify().isWhole)
+  }
+
+  @Test func verifySeesAKillBeforeTheNextReportDoes() throws {
+    let node: SimulatedCluster = Obstacle.multiVector.node
+    node.killsInEvents.withLock { $0 = ["weaviate-1"] }
+    #expect(try node.verify().next?.contains("rebuild-index") == true)
+  }
+
   @Test(arguments: Obstacle.allCases) func withoutAKillNothingIsDone(obstacle: Obstacle) throws {
     let node: SimulatedCluster = obstacle.node
     try node.rebuild()

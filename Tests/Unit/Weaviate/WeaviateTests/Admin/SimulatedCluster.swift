@@ -23,6 +23,8 @@ final class SimulatedCluster: RepairHost, NodeTransport {
   let files = Mutex<[String: String]>([:])
   let lines = Mutex<[String]>([])
   let damages = Mutex<[String: KnownDamage]>([:])
+  /// The services whose kill only a diagnosis sees.
+  let killsInEvents = Mutex<[String]>([])
   /// What the user types at a question; nil without a terminal.
   let user = Mutex<@Sendable (_ question: String) -> String?> { _ in nil }
   /// Answers a call of the engine in place of this one, unless it returns nil.
@@ -202,7 +204,12 @@ final class SimulatedCluster: RepairHost, NodeTransport {
   func load(_ archive: String, into folder: NodeFolder) throws {
     throw RepairError.unexpected("no disk")
   }
-  func lostParts(of project: String) -> (certain: [String], doubtful: [String]) { ([], []) }
+  func diagnose(_ project: String) -> (certain: [String], doubtful: [String]) {
+    for service in killsInEvents.withLock({ $0 }) {
+      _ = damage(of: service, in: project) { $0.noteKill(before: 0) }
+    }
+    return ([], [])
+  }
   func damage(of service: String, in project: String?, _ change: (inout KnownDamage) -> Void)
     -> KnownDamage
   {
