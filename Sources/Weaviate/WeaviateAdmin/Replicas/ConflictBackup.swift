@@ -93,6 +93,14 @@ struct ConflictBackup {
           gone += try repair.absent(ids, in: partition).map(partition.key)
         }
       }
+      let back: Int = Set(asked).subtracting(gone).subtracting(
+        deletedKeys(in: folder, of: repair) ?? []
+      ).count
+      if back > 0 {
+        repair.host.log(
+          "warning: all replicas now hold \(Phrase.count(back, "object")) of \(folder)/\(indexName) without your decision; delete those that should not exist"
+        )
+      }
       try change(openName, in: folder, of: repair) { $0 = $0.subtracting(asked).union(gone) }
       try change(deletedName, in: folder, of: repair) { $0.formUnion(gone) }
       guard !gone.isEmpty else { return nil }
