@@ -77,9 +77,7 @@ extension ClusterRepair {
   ) throws -> JSONValue {
     let response = try send(node, path, method, body: body)
     guard response.status == 200 else {
-      throw RepairError.unexpected(
-        "\(node.service) answers \(method.rawValue) \(path) with \(response.status): \(response.message)"
-      )
+      throw RepairError.unexpected(node.answer(response, to: method, path))
     }
     return JSONValue(response.body) ?? .null
   }
@@ -87,23 +85,13 @@ extension ClusterRepair {
   /// Repeats a request for half a minute, and fails unless it gets an expected response.
   @discardableResult
   func sendUntilAnswered(
-    _ node: RepairNode, _ path: String, _ method: HTTPRequest.Method = .get,
-    isExpected: (HTTPResponse) -> Bool
-  ) throws -> HTTPResponse {
-    try retry(
-      "\(node.service) answers \(method.rawValue) \(path)", { try send(node, path, method) },
-      until: isExpected)
-  }
-
-  /// The same for any request; the failure begins with `subject`.
-  func retry(
-    _ subject: String, _ request: () throws -> HTTPResponse,
-    until isExpected: (HTTPResponse) -> Bool
+    _ node: RepairNode, _ path: String, _ method: HTTPRequest.Method = .get, body: String? = nil,
+    permit: RepairingReader.Permit? = nil, isExpected: (HTTPResponse) -> Bool
   ) throws -> HTTPResponse {
     var response = HTTPResponse(status: 0)
     let problem: String? = try poll(for: 30) {
-      response = try request()
-      return isExpected(response) ? nil : "\(subject) with \(response.status): \(response.message)"
+      response = try send(node, path, method, body: body, permit: permit)
+      return isExpected(response) ? nil : node.answer(response, to: method, path)
     }
     if let problem { throw RepairError.unexpected(problem) }
     return response

@@ -12,6 +12,15 @@ extension ClusterRepair {
     return reader
   }
 
+  /// A copy with the key that each node accepts.
+  func copyJob(from sources: [RepairNode], to targets: [RepairNode]) throws -> ClusterCopy {
+    var job = ClusterCopy(
+      from: try sources.map(base), to: try targets.map(base), transport: transport,
+      sleep: { [host] in host.pause($0) }, isInterrupted: { [host] in host.isInterrupted })
+    for node in sources + nodes { job.ownBearers[try base(of: node)] = try acceptedKey(of: node) }
+    return job
+  }
+
   /// Compares all objects, and visits those that differ; one that a client changes does not count.
   @discardableResult
   func compare(

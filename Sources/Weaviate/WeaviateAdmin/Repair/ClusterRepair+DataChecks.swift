@@ -76,8 +76,7 @@ extension ClusterRepair {
     guard nodes.count > 1, collection.factor > 1 || Set(counts).count > 1 else { return nil }
     do {
       if let problem = try replicaProblem(of: partition) {
-        check.next[problem.phrase] =
-          "Run `\(command("fill --read --yes"))`, and then {command} again"
+        check.next[problem.phrase] = fillAdvice
         return problem
       }
     } catch RepairError.failed(let reason, _) {

@@ -252,7 +252,7 @@ extension ClusterRepair {
 
   /// The command by which the user gives up what a container holds.
   private func removal(of node: RepairNode) -> String {
-    Self.shellLine(["docker"] + prefix + ["rm", "--stop", node.service])
+    dockerLine(["rm", "--stop", node.service])
   }
 
   /// Whether `load` has filled the node's volume since the container was last started.

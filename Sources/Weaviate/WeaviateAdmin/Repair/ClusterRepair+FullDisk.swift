@@ -63,7 +63,7 @@ extension ClusterRepair {
     // Replicas first: a rebuild can stop for settings that the user has to add.
     for collection in affected.filter({ $0.factor > 1 }) + affected.filter({ $0.factor == 1 }) {
       if collection.factor == 1, !collection.hasTenants, inMemory.isEmpty,
-        try runs(full[0], atLeast: Self.firstIndexMovingRelease)
+        rebuildsMovedIndex(full[0])
       {
         for node in full { try rebuildIndexes(of: collection.name, [], on: node) }
       } else if try full.count > 1 || !inMemory.isEmpty || !replace(collection, on: full[0]) {

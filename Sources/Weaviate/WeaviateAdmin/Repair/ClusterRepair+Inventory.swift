@@ -47,13 +47,10 @@ extension ClusterRepair {
 
   /// Like `storedShards`, for a data path that may not exist in a new container.
   func shardsInNewContainer(of node: RepairNode) throws -> [ShardCopy] {
-    let output: String = try runWithVolumes(node, "sh", Self.shardListing(ifPresent: node.dataPath))
+    let script = "[ -d \"$1\" ] || exit 0; cd \"$1\"; shift\n\(ShardCopy.listing)"
+    let output: String = try runWithVolumes(
+      node, "sh", Self.shell(script, in: ".", [node.dataPath]))
     return ShardCopy.all(in: output.lines, of: node.service)
-  }
-
-  /// The arguments of `sh` that list the object files in a data path.
-  private static func shardListing(ifPresent path: String) -> [String] {
-    shell("[ -d \"$1\" ] || exit 0; cd \"$1\"; shift\n\(ShardCopy.listing)", in: ".", [path])
   }
 
   static func missing(_ expected: [ShardCopy], in found: [ShardCopy]) -> [ShardCopy] {

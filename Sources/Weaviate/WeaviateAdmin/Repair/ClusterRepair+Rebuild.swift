@@ -274,10 +274,7 @@ extension ClusterRepair {
     }
     for name in try (uncompressed() + hidden).distinct() where NodeQuery.isPlain(name) {
       host.log("sending the unchanged settings of \(name), which compresses its index again")
-      // The text is sent back as it came, since a parser would round large numbers.
-      let settings = try send(nodes[0], "/v1/schema/\(name)")
-      guard settings.status == 200 else { continue }
-      let text = String(decoding: settings.body, as: UTF8.self)
+      guard let text = try? settingsText(of: name, on: nodes[0]) else { continue }
       _ = try send(nodes[0], "/v1/schema/\(name)", .put, body: text, isOptional: true)
     }
     let problem = try poll(for: Self.compressionSeconds) {

@@ -58,6 +58,9 @@ extension ClusterRepair {
       : refusal(.nodesNotReady, reason, next: "Run `\(line)`, and then {command} again")
   }
 
+  /// The way on while replicas differ, or a step of `fill` is unfinished.
+  var fillAdvice: String { "Run `\(command("fill --read --yes"))`, and then {command} again" }
+
   func refusal(ofOpenRepair reason: String) -> RepairError {
     refusal(.repairOpen, reason, next: "Continue with {fix}")
   }

@@ -89,9 +89,7 @@ extension ClusterRepair {
     try requireCopy(of: collection, on: nodes.filter { $0 != node })
     let partition = CopyPartition(collection: name)
     if let problem = try replicaProblem(of: partition) {
-      throw refusal(
-        .replicasDiffer, problem.phrase,
-        next: "Run `\(command("fill --read --yes"))`, and then {command} again")
+      throw refusal(.replicasDiffer, problem.phrase, next: fillAdvice)
     }
     if let obstacle = try contentObstacle(in: collection) {
       throw refusal(.replicasDiffer, obstacle.pending.phrase, next: obstacle.next)
@@ -225,7 +223,7 @@ extension ClusterRepair {
 
   /// Rebuilds the vector indexes of some shards from their objects; of all if none is named.
   func rebuildIndexes(of collection: String, _ shards: [String], on node: RepairNode) throws {
-    guard try runs(node, atLeast: Self.firstIndexMovingRelease) else {
+    guard rebuildsMovedIndex(node) else {
       throw refusal(
         toRepair: collection, readingFrom: [node],
         "before 1.32 a node cannot rebuild the vector index of \(collection)")
@@ -259,16 +257,6 @@ extension ClusterRepair {
     host.log(
       "before you remove ASYNC_INDEXING, stop the writers, and wait until `cluster verify` passes "
         + "and /v1/nodes?output=verbose shows vectorQueueLength 0 for every shard")
-  }
-
-  /// The oldest release that is known to rebuild an index whose log was moved away.
-  static let firstIndexMovingRelease: [Int] = [1, 32]
-
-  /// Whether a node has this release or a later one; an unknown one counts as new.
-  func runs(_ node: RepairNode, atLeast release: [Int]) throws -> Bool {
-    let version: String = JSONValue(try send(node, "/v1/meta").body)?["version"]?.string ?? ""
-    let numbers: [Int] = version.split(separator: ".").compactMap { Int($0) }
-    return numbers.isEmpty || !numbers.lexicographicallyPrecedes(release)
   }
 
   /// Prints each index that waits for its rebuild, as `SHARD/main` or `SHARD/vectors_NAME`.

@@ -40,11 +40,11 @@ extension ClusterRepair {
     }
     // It outranks the marks in the snapshot, and nothing that is copied later counts as copied.
     (before.revision, before.generation) = (present.revision + 1, present.generation + 1)
-    let ordered: [RepairNode] = addresses(of: nodes).map(\.node)
+    let ordered: [RepairNode] = inOrderOfAddresses(nodes)
     let running: [RepairNode] = try nodes.filter(isRunning)
     try stop(nodes)
     do {
-      return try host.take(snapshot(of: ordered + nodes.filter { !ordered.contains($0) }, before))
+      return try host.take(snapshot(of: ordered, before))
     } catch RepairError.failed(let reason, _) {
       if !running.isEmpty {
         try start(running)

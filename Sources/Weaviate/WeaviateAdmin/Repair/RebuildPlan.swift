@@ -93,9 +93,6 @@ struct RebuildPlan {
 
 /// Testing the indexes, and deciding what to do before anything changes.
 extension ClusterRepair {
-  /// The oldest release on which the rebuild has healed a gap.
-  private static let firstRebuildingRelease: [Int] = [1, 27]
-
   /// Plans for gaps and for doubts that no test ends; with `named`, for all of these collections.
   func rebuildPlan(for open: [OpenIndex], through wanted: [RepairNode], named: [String]) throws
     -> RebuildPlan
@@ -121,7 +118,7 @@ extension ClusterRepair {
       }
       if seen.allSatisfy({ $0.reading.isGap && earlier.isBeyondRepair($0.reading, in: schema) }) {
         plan.beyondRepair += seen
-      } else if try reading.hasRebuild && runs(node, atLeast: Self.firstRebuildingRelease) {
+      } else if reading.hasRebuild, rebuildsGaps(node) {
         plan.add(seen, try placement(of: collection, on: node), killed: killed)
       } else if collection.canBeRefilled, reading.isGap {
         plan.refills += seen.filter(\.reading.isGap)

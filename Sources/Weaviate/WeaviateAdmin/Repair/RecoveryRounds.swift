@@ -116,10 +116,7 @@ struct RecoveryRounds {
     _ recovery: ClusterRepair.Recovery,
     copy: (ClusterCopy) -> CopyReport
   ) throws {
-    let host = repair.host
-    var all = ClusterCopy(
-      from: opened.compactMap(\.node.base), to: [try repair.base(of: target)],
-      transport: repair.transport, sleep: { host.pause($0) }, isInterrupted: { host.isInterrupted })
+    var all: ClusterCopy = try repair.copyJob(from: opened.map(\.node), to: [target])
     let journal = try repair.journal()
     if folders != nil || !journal.left.isEmpty {
       all.collections = try opened.flatMap { try repair.collections(on: $0.node).map(\.name) }
@@ -130,9 +127,6 @@ struct RecoveryRounds {
     all.deletionDoubt = doubt
     all.peers = try repair.nodes.map(repair.base)
     all.completesReplicas = false
-    for node in opened.map(\.node) + repair.nodes {
-      all.ownBearers[try repair.base(of: node)] = try repair.acceptedKey(of: node)
-    }
     let report = copy(all)
     try repair.requireArrivals(in: report, recovery, target: target)
     guard report.isRecovered else {

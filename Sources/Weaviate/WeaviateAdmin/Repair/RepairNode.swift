@@ -40,6 +40,11 @@ package struct RepairNode: Equatable, Sendable {
     return node
   }
 
+  /// An unexpected response, for a message.
+  func answer(_ response: HTTPResponse, to method: HTTPRequest.Method, _ path: String) -> String {
+    "\(service) answers \(method.rawValue) \(path) with \(response.status): \(response.message)"
+  }
+
   /// Whether a variable has a value that the server reads as true.
   func isOn(_ variable: String) -> Bool { Self.isTrue(environment[variable]) }
 

@@ -95,8 +95,7 @@ extension ClusterRepair {
     {
       try ifRejected()
     }
-    throw RepairError.unexpected(
-      "\(node.service) answers PUT /v1/schema/\(name) with \(response.status): \(response.message)")
+    throw RepairError.unexpected(node.answer(response, to: .put, "/v1/schema/\(name)"))
   }
 
   // MARK: Restoring it

@@ -154,6 +154,6 @@ extension ClusterRepair {
     guard try journal().pausesReplication, try !journal().isOpen else { return }
     throw RepairError.failed(
       "a start of the nodes is not finished, so async replication may still be off",
-      next: "Run `\(command("fill --read --yes"))`, and then {command} again")
+      next: fillAdvice)
   }
 }

@@ -3,7 +3,7 @@ package import Findings
 import JSON
 import Weaviate
 
-/// How the releases of Weaviate differ in their replication.
+/// How the releases of Weaviate differ in their replication and their indexes.
 extension ClusterRepair {
   static let replicationSwitch: String = "ASYNC_REPLICATION_DISABLED"
 
@@ -25,6 +25,12 @@ extension ClusterRepair {
   package static func keepsStrategy(_ release: SoftwareVersion?) -> Bool {
     release.isKnown(in: "<1.28.5")
   }
+
+  /// Whether a rebuild has healed a gap on its release; an unknown one counts as new.
+  func rebuildsGaps(_ node: RepairNode) -> Bool { !release(of: node).isKnown(in: "<1.27") }
+
+  /// The same for an index whose log was moved away.
+  func rebuildsMovedIndex(_ node: RepairNode) -> Bool { !release(of: node).isKnown(in: "<1.32") }
 
   static func readsReplicationSwitch(_ release: SoftwareVersion?) -> Bool {
     !release.isKnown(in: "<1.26.14, >=1.27 <1.27.11, >=1.28 <1.28.5")

@@ -46,10 +46,7 @@ extension ClusterRepair {
     _ files: SavedObjectFiles, only keys: Set<String>? = nil,
     to purpose: SavedObjectWriter.Purpose, _ consent: Consent
   ) throws -> SavedObjectWriter {
-    var job = ClusterCopy(
-      from: [], to: try nodes.map(base), transport: transport, sleep: { [host] in host.pause($0) },
-      isInterrupted: { [host] in host.isInterrupted })
-    for node in nodes { job.ownBearers[try base(of: node)] = try acceptedKey(of: node) }
+    let job: ClusterCopy = try copyJob(from: [], to: nodes)
     var writer: SavedObjectWriter
     // Existing objects lack their references in between, so an interrupted run has to be finished.
     if purpose != .restore { try record { $0.rewrittenFolder = files.path } }
@@ -86,6 +83,6 @@ extension ClusterRepair {
     guard try journal().rewrittenFolder != nil else { return }
     throw RepairError.failed(
       "the repair is not complete: objects that were written again may lack their references",
-      next: "Run `\(command("fill --read --yes"))`, and then {command} again")
+      next: fillAdvice)
   }
 }

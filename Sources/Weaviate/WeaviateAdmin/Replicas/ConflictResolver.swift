@@ -129,11 +129,8 @@ struct ConflictResolver {
     ]
     if states.lastDelete > 0 { body.append(("deletionTimeUnixMilli", .integer(states.lastDelete))) }
     let path: String = "/v1/batch/objects?consistency_level=ALL\(partition.tenantQuery)"
-    let response: HTTPResponse = try repair.retry("\(node.service) answers DELETE \(path)") {
-      try repair.send(node, path, .delete, body: JSONOutput.object(body).line)
-    } until: { response in
-      response.isSuccess
-    }
+    let response: HTTPResponse = try repair.sendUntilAnswered(
+      node, path, .delete, body: JSONOutput.object(body).line, isExpected: \.isSuccess)
     guard JSONValue(response.body)?["results"]?["successful"]?.integer != 1 else { return }
     // After a kill, a filter can miss a stored object.
     try repair.sendUntilAnswered(node, partition.pathAtAll(ofObject: states.id), .delete) {

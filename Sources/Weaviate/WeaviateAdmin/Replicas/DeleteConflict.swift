@@ -85,26 +85,19 @@ struct ConflictGroup {
   }
 
   /// Never empty.
-  private(set) var conflicts: [DeleteConflict]
+  let conflicts: [DeleteConflict]
 
   var proposal: DeleteConflict.Proposal { conflicts[0].proposal }
 
   /// The groups in the order of their first conflicts.
   static func all(in conflicts: [DeleteConflict]) -> [ConflictGroup] {
-    var groups: [ConflictGroup] = []
-    var positions: [Key: Int] = [:]
-    for conflict in conflicts {
-      let key = Key(
+    func key(_ conflict: DeleteConflict) -> Key {
+      Key(
         partition: conflict.partition.displayName, holders: conflict.states.holders,
         deleters: conflict.states.deleters, proposal: conflict.proposal)
-      if let position = positions[key] {
-        groups[position].conflicts.append(conflict)
-      } else {
-        positions[key] = groups.count
-        groups.append(ConflictGroup(conflicts: [conflict]))
-      }
     }
-    return groups
+    let groups: [Key: [DeleteConflict]] = Dictionary(grouping: conflicts, by: key)
+    return conflicts.map(key).distinct().compactMap { groups[$0].map(ConflictGroup.init) }
   }
 
   /// The facts that the user decides by.

@@ -53,22 +53,10 @@ struct RepairingReader {
     }
   }
 
-  private func read(_ path: String, query: String? = nil, through node: RepairNode) throws
-    -> HTTPResponse
-  {
-    try repair.send(
-      node, path, query == nil ? .get : .post, body: query.map(HTTPRequest.graphQLBody),
-      permit: Permit())
-  }
-
   private func readObject(_ object: ReplicaStates, in partition: CopyPartition) throws {
     let node: RepairNode = try repair.node(object.newestHolders.first ?? "")
     let path: String = partition.pathAtAll(ofObject: object.id)
-    _ = try repair.retry("\(node.service) answers GET \(path)") {
-      try read(path, through: node)
-    } until: { response in
-      [200, 404].contains(response.status)
-    }
+    try repair.sendUntilAnswered(node, path, permit: Permit()) { [200, 404].contains($0.status) }
   }
 
   private func readPages(of partition: CopyPartition, through node: RepairNode) throws {
@@ -97,7 +85,8 @@ struct RepairingReader {
     // A slow replica delays the answer, and keeps what it has got meanwhile.
     var answer = HTTPResponse(status: 0)
     _ = try repair.poll {
-      answer = try read("/v1/graphql", query: query, through: node)
+      answer = try repair.send(
+        node, "/v1/graphql", .post, body: HTTPRequest.graphQLBody(query), permit: Permit())
       return answer.failure == .timedOut ? "\(node.service) is slow to respond" : nil
     }
     let response: JSONValue = JSONValue(answer.body) ?? .null
