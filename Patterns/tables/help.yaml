@@ -239,6 +239,7 @@
   summary: apply the compose file to one node at a time
   discussion:
     - Continues with the next node only when a node is ready and sees all others. It refuses if data is on a tmpfs.
+    - If async replication could undo deletes that a stopped node has missed, it starts all nodes as `cluster up` does.
     - *repair-step
   examples:
     - logtriage cluster restart --yes

@@ -96,13 +96,8 @@ extension ClusterRepair {
       let removal: [String] = ["docker"] + prefix + ["exec", service, "rm", "-r"]
       return ("old data on \(service)", Self.shellLine(keepsData ? paths : removal + paths))
     }
-    for (service, path) in left.uncompared {
-      items.append(
-        (
-          "replicas on \(service) that were not compared; keep them, as they may have the only copy of some objects",
-          path
-        ))
-    }
+    let warning = "were not compared; keep them, as they may have the only copy of some objects"
+    items += left.uncompared.map { ("replicas on \($0.service) that \(warning)", $0.path) }
     let wereArchivesEmpty: Bool = journal.stage != .none && journal.inventory.shards.isEmpty
     let hasOldFiles: Bool =
       !items.isEmpty || !wereArchivesEmpty && left.files.contains { $0.hasSuffix(".tar") }

@@ -42,11 +42,12 @@ struct ConflictBackup {
       && Self.deletedKeys(in: last, of: repair)?.isEmpty == true
       && !SavedObjectFiles(at: last, with: repair).isEmpty
     folder = isSaved ? last : next
-    if !isSaved { try save(conflicts) }
-    try Self.change(Self.openName, in: folder, of: repair) { $0.formUnion(conflicts.map(\.key)) }
+    let saved: Set<String> = isSaved ? Set(conflicts.map(\.key)) : try save(conflicts)
+    try Self.change(Self.openName, in: folder, of: repair) { $0.formUnion(saved) }
   }
 
-  private func save(_ conflicts: [DeleteConflict]) throws {
+  /// Returns the keys of the objects that still had a holder.
+  private func save(_ conflicts: [DeleteConflict]) throws -> Set<String> {
     var saved: Set<String> = []
     try files.save(conflicts) { conflict in
       let response: [UInt8]? = try copy(of: conflict)
@@ -58,6 +59,7 @@ struct ConflictBackup {
       "\(marks[conflict.key]?.rawValue ?? "?")\t\(Self.row(of: conflict))\n"
     }
     try repair.host.write(Self.header + "\n" + lines.joined(), to: indexPath)
+    return saved
   }
 
   /// Lists the objects that a restore of this folder brings back.
@@ -86,20 +88,18 @@ struct ConflictBackup {
       {
         for partition in try repair.partitions(of: collection, on: repair.nodes[0]) {
           let stem: String = partition.key(ofObject: "")
-          let ids: [String] = open.filter { $0.hasPrefix(stem) }.map {
-            String($0.dropFirst(stem.count))
-          }.filter(ReplicaDifference.isID)
+          let own: [String] = open.filter { $0.hasPrefix(stem) }
+          let ids = own.map { String($0.trimmingPrefix(stem)) }.filter(ReplicaDifference.isID)
           asked += ids.map(partition.key)
           gone += try repair.absent(ids, in: partition).map(partition.key)
         }
       }
-      let back: Int = Set(asked).subtracting(gone).subtracting(
-        deletedKeys(in: folder, of: repair) ?? []
-      ).count
+      let restored: Set<String> = deletedKeys(in: folder, of: repair) ?? []
+      let back: Int = Set(asked).subtracting(gone).subtracting(restored).count
       if back > 0 {
         repair.host.log(
-          "warning: all replicas now hold \(Phrase.count(back, "object")) of \(folder)/\(indexName) without your decision; delete those that should not exist"
-        )
+          "warning: all replicas now hold \(Phrase.count(back, "object")) of \(folder)/\(indexName) "
+            + "without your decision; delete those that should not exist")
       }
       try change(openName, in: folder, of: repair) { $0 = $0.subtracting(asked).union(gone) }
       try change(deletedName, in: folder, of: repair) { $0.formUnion(gone) }
