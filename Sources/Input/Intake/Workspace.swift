@@ -159,6 +159,8 @@ package struct Workspace: Codable, Equatable, Sendable {
   package var setup: SetupFacts?
   /// Whether the project was found for a piped or saved log, without asking the engine.
   package var isOfSavedLog: Bool?
+  /// The services that the project has given to logs whose lines name none.
+  package var inferredWriters: [String]?
   /// In a bundle: what was still open about a repair that `fix --apply` could not verify.
   package var unverifiedRepair: String?
   /// In a redacted bundle: the variables whose password Compose has shortened.

@@ -18,6 +18,8 @@ struct CommandOutput {
     /// The name under which the health of the stack knows the output.
     let owner: String
     var writer: AdvisingRule.Writer = .tool
+    /// Whether it is in the log of its owner, which it need not be about.
+    var isOfLog: Bool = false
 
     var evidence: Evidence {
       let end = text.withoutOuterErrors(fitting: Evidence.maxTextLength - 1)
@@ -67,8 +69,13 @@ struct CommandOutput {
   }
 
   /// Output without progress lines is read as a log; unlike a server, the client writes no times.
+  ///
+  /// It stays the client's output if the project has a service that fits the name of its file.
   private var endsOfUnnamedLogs: [Line] {
-    let names = stack.activities.keys.filter { name in stack.known[name]?.isNamed == false }
+    let inferred = stack.workspace?.inferredWriters ?? []
+    let names = stack.activities.keys.filter { name in
+      stack.known[name]?.isNamed == false || inferred.contains(name)
+    }
     return names.sorted().flatMap { name -> [Line] in
       guard let activity = stack.activities[name] else { return [] }
       let start = max(activity.records - Self.maxLines, activity.lastSignOfWork)
@@ -79,7 +86,9 @@ struct CommandOutput {
         // Compose reads its files before it prints anything else.
         let writer: AdvisingRule.Writer = record.first > 1 ? .unknown : .tool
         return record.writtenLines.prefix(Self.maxLines).map { number, text in
-          Line(source: record.source, number: number, text: text, owner: name, writer: writer)
+          Line(
+            source: record.source, number: number, text: text, owner: name, writer: writer,
+            isOfLog: true)
         }
       }
     }

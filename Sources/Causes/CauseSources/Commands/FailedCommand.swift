@@ -44,7 +44,8 @@ struct FailedCommand: CauseSource {
     candidate.quote(line.evidence)
     candidate.cause.isComposeState = true
     let isAboutService =
-      line.owner != ServiceTimeline.composeName && stack.known[line.owner]?.isNamed != false
+      line.owner != ServiceTimeline.composeName && !line.isOfLog
+      && stack.known[line.owner]?.isNamed != false
     if isAboutService, !candidate.cause.title.contains(line.owner) {
       candidate.cause.facts = ["The error is about \(line.owner)."]
     }

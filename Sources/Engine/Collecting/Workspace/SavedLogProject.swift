@@ -204,6 +204,7 @@ package struct SavedLogProject {
     var workspace = Workspace(folder: folder.path)
     workspace.isWhole = false
     workspace.isOfSavedLog = true
+    workspace.inferredWriters = Set(fit.owners.values).sorted()
     workspace.services = fit.services
     workspace.refusal = fit.refusal
     var members = workspace.addBuilds(of: project, in: folder)

@@ -31,6 +31,22 @@ struct TicketIncidentTests {
       title.hasPrefix("## RECOVERED: 2026-03-01: db") && title.hasSuffix("(60 failed requests)"))
   }
 
+  @Test(arguments: ["ERROR the drawer is jammed", "ERROR cannot write /till/a: Permission denied"])
+  func withoutASpecificCauseTheErrorIsTheTitleInEveryFormat(error: String) throws {
+    var log = TimedStackLog()
+    for second in 0..<300 {
+      let fails = (100..<160).contains(second)
+      if fails { log.add("api-1", at: second, error) }
+      log.request(at: second, status: fails ? 500 : 200)
+    }
+    let json = try JSONSerialization.jsonObject(with: Data(log.report("--json").utf8))
+    let recovered = (json as? [String: Any])?["recovered"] as? [[String: Any]]
+    let title = try #require(recovered?.first?["headline"] as? String)
+    #expect(title.hasPrefix("api failed: ") && title.hasSuffix(error.suffix(17)))
+    #expect(try log.report("--width", "200").contains(title))
+    #expect(try log.report("--verbose", "--width", "200").contains(title))
+  }
+
   @Test func theFirstScreenHasItsPeriodImpactAndCause() throws {
     let screen = try Self.afterOutage.get().components(separatedBy: "###")[0]
     for words in ["10:03:20 to 10:04:19", "60 of 60 requests", "disk is full"] {

@@ -46,6 +46,14 @@ struct SeenFaultTests {
     return text.matches(of: /the report said (\S+)/).map { match in String(match.1) }
   }
 
+  @Test(arguments: [(UInt64(1), "another wording", true), (2, "fetch failed", false)])
+  func twoLinesAreOneErrorByTheirGroup(hash: UInt64, text: String, isSame: Bool) {
+    var seen = look(at: 100, cause: nil, error: "fetch failed")
+    seen.line?.errorKey = ErrorGroup.Key(hash: 1, isWarning: false)
+    let key = ErrorGroup.Key(hash: hash, isWarning: false)
+    #expect(seen.hasError(of: Evidence(source: "day.log", text: text, errorKey: key)) == isSame)
+  }
+
   @Test func aBriefFaultWithACauseIsNoInterruption() throws {
     #expect(try rows(failing: 100..<110, [look(at: 106, cause: "app/port")]) == ["app/port"])
   }

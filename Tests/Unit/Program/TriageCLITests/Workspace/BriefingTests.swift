@@ -1,4 +1,5 @@
 import Analysis
+import Diagnosis
 import Findings
 import Foundation
 import Intake
@@ -31,9 +32,9 @@ struct BriefingTests {
     try project.save("vars", "DB_HOST=ledger\n")
   }
 
-  private func reading(_ log: String) throws -> BundleReading {
-    try project.save("out.txt", log + "\n")
-    let sources = SavedLogProject.sources([project.path + "/out.txt"], [:], in: project.path)
+  private func reading(_ log: String, named name: String = "out.txt") throws -> BundleReading {
+    try project.save(name, log + "\n")
+    let sources = SavedLogProject.sources(["\(project.path)/\(name)"], [:], in: project.path)
     return try TriageKnowledge([:], adding: [], inputs: []).analyze(
       sources, terminal: project.terminal)
   }
@@ -59,6 +60,21 @@ struct BriefingTests {
     #expect(
       [Self.trace, "def need(name):", "WORKDIR /app", "## Task"].allSatisfy(text.contains),
       "\(text)")
+  }
+
+  @Test(arguments: [
+    ("Error response from daemon: No such container: shop-api", "Docker failed"),
+    ("no such service: apix", "Compose failed"), ("FATAL the drawer is jammed", "api"),
+  ])
+  func aFileNamedAfterAServiceKeepsTheWriterOfItsError(log: String, writer: String) throws {
+    let report = try reading(log, named: "api.log").outcome.report.answered()
+    #expect(
+      report.assessment.isBroken && report.answer.headline.hasPrefix(writer),
+      "\(report.answer.headline)")
+  }
+
+  @Test func aLogThatOnlyLacksSignsOfTheProjectGetsNoNote() throws {
+    #expect(try reading("FATAL the drawer is jammed").outcome.report.notes == [])
   }
 
   @Test func theCallerOfAHelperIsShown() throws {
