@@ -21,6 +21,9 @@ package struct PartEdges: Sendable {
     var firstLine: [UInt8]?
     /// Whether held lines or pieces of a line are pending.
     var isTorn: Bool
+
+    /// An empty line ends all but a trace, and an error that its exception may follow.
+    var endsAtBlank: Bool { state == .none && !TraceRules.awaitsException(level) }
   }
 
   /// A container's traces that may span a boundary with another stream's lines in their middle.
@@ -65,8 +68,7 @@ package struct PartEdges: Sendable {
     }
     for container in next.blank {
       guard let before = open[container] ?? nil else { continue }
-      // An empty line ends all but a trace, of which it may be part.
-      if before.state == .none {
+      if before.endsAtBlank {
         open[container] = .some(nil)
       } else {
         open[container]??.isTorn = true
@@ -79,7 +81,7 @@ package struct PartEdges: Sendable {
   private func mayContinue(_ start: Start) -> Bool {
     guard let before = open[start.container] ?? nil else { return false }
     guard !before.isTorn, let line = start.line, let first = before.firstLine else { return true }
-    if start.isAfterBlank { return before.state != .none }
+    if start.isAfterBlank { return !before.endsAtBlank }
     return first.withUnsafeBytes { first in
       let context = TraceContext(
         state: before.state, indent: before.indent, hasHeader: before.hasHeader,

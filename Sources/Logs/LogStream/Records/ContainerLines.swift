@@ -96,6 +96,12 @@ final class ContainerLines {
 
   var isInterrupted: Bool { deferredInRow > 0 }
 
+  /// Whether its pending record may go on after one more blank line.
+  var mayHoldBlank: Bool {
+    guard trace != .none else { return held.isEmpty && TraceRules.awaitsException(header.level) }
+    return held.count < (trace == .exception ? TraceRules.maxHeldLines : 4)
+  }
+
   func noteFirstLine(_ text: ByteText) {
     guard trace == .none else { return linesThatMayResume = 0 }
     if text.skippingBlanks(from: 0) < text.count { linesThatMayResume -= 1 }
@@ -123,6 +129,8 @@ final class ContainerLines {
     trace = Self.trace(of: text, message: header.message, header.isPresent)
     // `--tail` may have cut off the head of a traceback.
     if indent == 2, TraceRules.isPythonFrame(text) { (trace, indent) = (.python, 0) }
+    // The rest of such a trace is indented less than its frames, but more than the lost message.
+    if indent > 0, TraceRules.isJavaFrame(text) { indent = max(0, indent - 4) }
     held.removeAll(keepingCapacity: true)
   }
 

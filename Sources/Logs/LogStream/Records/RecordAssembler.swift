@@ -148,7 +148,7 @@ final class RecordAssembler {
   private func acceptBlank(
     _ text: ByteText, _ origin: LineOrigin, _ container: ContainerLines, _ body: (Record) -> Void
   ) {
-    if container.origin != nil, container.trace != .none, container.held.count < 4 {
+    if container.origin != nil, container.mayHoldBlank {
       return container.hold(text, origin, container.trace, isBlank: true)
     }
     guard keepsEveryLine else { return finish(container, body) }

@@ -55,6 +55,9 @@ package enum TraceRules {
       return .continues(record.state)
     }
     if isOfNPM(line), isOfNPM(record.firstLine) { return .continues(.none) }
+    if line.hasPrefix("npm notice"), record.firstLine.hasPrefix("npm notice") {
+      return .continues(.none)
+    }
     if isRubyFrame(line) { return .continues(.frames) }
     if record.level ?? .info >= .error, isPartOfError(line, record.firstLine) {
       return .continues(record.state)
@@ -143,11 +146,22 @@ package enum TraceRules {
     if record.holdsText, record.state == .pythonEnd {
       return isExplanationInMessage(line) ? .continues(.pythonEnd) : .starts
     }
-    if record.holdsText { return isFrame ? .continues(.frames) : .starts }
+    if record.holdsText {
+      if isFrame { return .continues(.frames) }
+      // A message may quote an excerpt of a file.
+      return record.state == .exception && record.heldLines < maxHeldLines
+        ? .held(.exception) : .starts
+    }
     if record.heldLines > 0, record.state == .none || record.state == .pythonEnd { return .starts }
     // A single blank is how pg_ctl, Flask and RabbitMQ start lines of their own.
     if record.state == .none, indent == 1, line.byte(0) == UInt8(ascii: " "), record.lineCount == 1,
       !isArrow(rest), !(isNativeFrame(line, indent) && isNativeAbort(record))
+    {
+      return .starts
+    }
+    // A note or a warning does not own a traceback that has lost its head, unless it announces it.
+    if record.state == .none, record.level ?? .error < .error, isPythonFrame(line),
+      !record.firstLine.hasSuffix(":")
     {
       return .starts
     }
@@ -165,6 +179,14 @@ package enum TraceRules {
 
   /// Classifies a line after a record that is not a trace.
   private static func classifyAfterPlain(_ line: ByteText, after record: TraceContext) -> Decision {
+    if awaitsException(record.level), !record.holdsText, isJavaException(line) {
+      return .continues(.exception)
+    }
+    // Tomcat quotes all lines of the outer exception's message before it prints the root cause.
+    if awaitsException(record.level), record.firstLine.contains(" threw exception [") {
+      if line.hasSuffix(" with root cause") { return .continues(.none) }
+      if record.heldLines < maxHeldLines, opening(line) == .none { return .held(.none) }
+    }
     guard record.heldLines == 0 else { return .starts }
     // After frames that have lost their exception, the cause is all that tells the error.
     if isCause(line) { return isJavaFrame(record.firstLine) ? .starts : .continues(.exception) }
@@ -191,6 +213,14 @@ package enum TraceRules {
     case .exception: return .continues(.exception)
     default: return .starts
     }
+  }
+
+  /// Whether the exception of a record with this level may still follow after a blank line.
+  static func awaitsException(_ level: Level?) -> Bool { level ?? .info >= .warning }
+
+  /// Whether a line begins with an exception and its package: `java.io.IOException: closed`.
+  private static func isJavaException(_ line: ByteText) -> Bool {
+    line.byte(0).isLower && line.prefix(before: ":").contains(".") && isExceptionOpening(line)
   }
 
   /// Whether a record is an error that an exception may follow; an access line is none.
@@ -239,7 +269,8 @@ package enum TraceRules {
     line.hasPrefix("npm error") || line.hasPrefix("npm ERR!")
   }
 
-  private static func isJavaFrame(_ line: ByteText) -> Bool {
+  /// Whether a line is a frame of Java, Node or .NET: `    at f (a.js:1:1)`.
+  static func isJavaFrame(_ line: ByteText) -> Bool {
     let indent = line.skippingBlanks(from: 0)
     return indent > 0 && (line.hasPrefix("at ", at: indent) || line.hasPrefix("... ", at: indent))
   }
@@ -279,6 +310,8 @@ package enum TraceRules {
   private static func isCause(_ line: ByteText) -> Bool {
     line.hasPrefix("Caused by: ") || line.hasPrefix("Suppressed: ")
       || line.hasPrefix("Wrapped by: ") || line.hasPrefix("--- End of ")
+      || line.hasPrefix("Error has been observed at the following")
+      || line.hasPrefix("Original Stack Trace:")
   }
 
   /// Whether a line has only closing brackets: `});`.
@@ -362,7 +395,7 @@ package enum TraceRules {
       line.hasPrefix(" [", at: at) || line.hasPrefix(" (", at: at) && line.hasSuffix("):")
     let next = line.byte(at)
     guard at == line.count || next == UInt8(ascii: ":") || hasBracket else { return false }
-    return name.hasSuffix("Exception") || name.hasSuffix("Throwable")
+    return name.hasSuffix("Exception") || name.hasSuffix("Throwable") || name.contains("Exception$")
       || name.hasSuffix("Error")
         && (name.count > 5 || start > 0 || next != UInt8(ascii: ":")
           || line.hasPrefix(": ", at: at))

@@ -15,6 +15,16 @@ struct TraceCase: Sendable, CustomTestStringConvertible {
         "shop.MailException: not sent;\n  nested exception is:\nshop.AddressException: no host\n\n\tat shop.Mail.send(Mail.java:7)"
     ),
     TraceCase(
+      name: "Java, with an excerpt in its message",
+      trace:
+        "a.TillException: while reading\n in 'tills':\n    a:\nfound a twice\n in 'tills':\n    a:\n\n\tat a.B.c(B.java:7)"
+    ),
+    TraceCase(
+      name: "Reactor",
+      trace:
+        "a.TillException: shut\n\tat a.B.c(B.java:7)\nError has been observed at the following site(s):\n\t*__checkpoint\nOriginal Stack Trace:\n\t\tat a.B.c(B.java:7)"
+    ),
+    TraceCase(
       name: "PHP 5",
       trace: "exception 'TillException' with message 'closed' in /a.php:5\nStack trace:\n#0 {main}"),
     TraceCase(
@@ -274,6 +284,20 @@ struct TraceTests {
     #expect(found.map(\.level) == [.info, .error, .info, .error, .info])
     #expect(found[1].text.hasSuffix("KeyError: 'x'"))
     #expect(found[3].text.hasSuffix("Main.java:5)"))
+  }
+
+  @Test(arguments: [
+    ("ERROR", "a.TillException: shut", 1), ("INFO", "a.TillException: shut", 2),
+    ("ERROR", "TypeError: shut", 2),
+  ])
+  func aBlankLineDoesNotPartJavasExceptionFromItsLogger(level: String, error: String, count: Int) {
+    let text = "2026-11-23 00:43:10 \(level) unpaid\n\n\(error)\n\tat a.B.c(B.java:7)\n"
+    #expect(records(text).count == count)
+  }
+
+  @Test(arguments: [("WARNING: colours are off", 2), ("WARNING: called from:", 1)])
+  func aWarningOwnsOnlyTheFramesThatItAnnounces(warning: String, count: Int) {
+    #expect(records(warning + "\n  File \"a.py\", line 1, in f\n    g()\n").count == count)
   }
 
   @Test("a crash after a mere note is its own record")
