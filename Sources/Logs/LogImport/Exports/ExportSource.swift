@@ -49,7 +49,7 @@ final class ExportSource: ByteSource, RewrittenText {
 
   /// Whether a text, or the first part of one, is an export.
   static func isExport(_ head: ByteText) -> Bool {
-    let start = JSONObjectScanner.skipSpace(head, head.byteOrderMarkLength)
+    let start = startOfContent(head)
     if head.byte(start) == UInt8(ascii: "{"), isRecord(head, at: start) { return false }
     guard let found = entries(head, maxEntries: 3), !found.entries.isEmpty else { return false }
     // A list without timestamps or log-like lines may be any data: `[{"name":"a","size":1}]`.
@@ -57,6 +57,15 @@ final class ExportSource: ByteSource, RewrittenText {
       entry.time != nil && !entry.text.isEmpty
         || entry.text.withUnsafeBytes { LogStart.matches(ByteText($0)) }
     }
+  }
+
+  /// The offset after the warnings that the exporting tool has printed first.
+  private static func startOfContent(_ text: ByteText) -> Int {
+    var start = JSONObjectScanner.skipSpace(text, text.byteOrderMarkLength)
+    while text.hasPrefix("WARNING: ", at: start) {
+      start = JSONObjectScanner.skipSpace(text, text.lineEnd(from: start))
+    }
+    return start
   }
 
   /// Whether the first line is a program's own JSON record, so that the text is a plain log.
@@ -75,13 +84,13 @@ final class ExportSource: ByteSource, RewrittenText {
 
   private static func entries(_ text: ByteText, maxEntries: Int = .max) -> Found? {
     let start = text.byteOrderMarkLength
-    let open = JSONObjectScanner.skipSpace(text, start)
+    let open = startOfContent(text)
     let first = text.byte(open)
     let second = text.byte(JSONObjectScanner.skipSpace(text, open + 1))
     if first == UInt8(ascii: "{")
       || first == UInt8(ascii: "[") && "{[".utf8.contains(second)
     {
-      let export = JSONExport(text.dropping(start), maxEntries: maxEntries)
+      let export = JSONExport(text.dropping(start), from: open - start, maxEntries: maxEntries)
       return (export.entries, export.isCut)
     }
     if let table = TableExport(text, maxEntries: maxEntries) { return (table.entries, false) }

@@ -21,10 +21,10 @@ struct JSONExport {
   private static let maxDepth = 6
 
   /// Parses entries up to a limit.
-  init(_ text: ByteText, maxEntries: Int) {
+  init(_ text: ByteText, from start: Int = 0, maxEntries: Int) {
     self.text = text
     self.maxEntries = maxEntries
-    var at = 0
+    var at = start
     while entries.count < maxEntries, let value = JSONText.value(text, from: at) {
       take(value, depth: 0)
       at = value.upperBound
