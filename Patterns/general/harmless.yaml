@@ -126,6 +126,7 @@ rules:
       - ' 0 failed'
       - ' 0 errors'
       - ' error_log /'
+      - 'is deprecated$'
       - 'is deprecated and will'
       - 'is deprecated, use'
       - 'is deprecated. use'

@@ -436,6 +436,16 @@
     "Exit status ", "Failed at the ", "This is probably not a problem with npm", "A complete log of",
     "Log files were not written", "You can rerun the command"]
 
+# ErrorReading: how the lines begin that only divide a trace
+- name: errors/separators
+  words: ["--- End of ", "Original Stack Trace:", "Error has been observed at the following", "Exception data:",
+    "During handling of the above exception", "The above exception was the direct cause"]
+
+# ErrorReading: how the sections of a program's help begin, in lower case
+- name: errors/usage-headings
+  words: ["usage:", "usage of ", "options:", "optional arguments:", "positional arguments:", "flags:", "global flags:",
+    "commands:", "available commands:"]
+
 # VariableReads
 - name: setup/request-variables
   words: [CONTENT_LENGTH, CONTENT_TYPE, HTTP_ACCEPT, HTTP_AUTHORIZATION, HTTP_COOKIE, HTTP_REFERER,

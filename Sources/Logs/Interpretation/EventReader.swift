@@ -120,7 +120,12 @@ package struct EventReader: Sendable {
   }
 
   private mutating func readError(of event: inout LogEvent, rules: RuleIndex) {
-    (event.level, event.errorKey) = grouping.reading(of: event, rules: rules)
+    let reading = grouping.reading(of: event, rules: rules)
+    (event.level, event.errorKey) = (reading.level, reading.key)
+    // The first record of a kind stands for all, so they must be of one error.
+    if reading.isNested, let key = reading.key {
+      event.knownKind = FNV.combine(event.kind, key.hash)
+    }
     if event.errorKey != nil && !event.continuesError || event.role != .suspicious {
       event.role = event.level == .warning ? .warning : .error
     }

@@ -21,6 +21,8 @@ package struct ErrorList: Equatable, Sendable {
     package var error: LoggedError
     /// The line that states its first error.
     package var sample: Evidence
+    /// The first error of each of its series.
+    package var instances: [ErrorGroup.Instance] = []
     /// Its count, and its first and last record.
     package var extent: Burst
     /// Its largest series in the present logs, and the parts of its count from logs that are gone.
@@ -49,6 +51,18 @@ package struct ErrorList: Equatable, Sendable {
 
     package init(_ service: String, _ error: LoggedError, sample: Evidence, extent: Burst) {
       (self.service, self.error, self.sample, self.extent) = (service, error, sample, extent)
+    }
+
+    /// The entry as it was in one of its periods: with that count, and a line and the values of that time.
+    package func during(_ period: Burst) -> Entry {
+      var part = self
+      part.extent = period
+      if let own = instances.first(where: { instance in
+        instance.line.time != nil && instance.line.time == period.first.time
+      }) {
+        (part.error.message, part.sample) = (own.message, own.line)
+      }
+      return part
     }
 
     /// The message of work that failed with an HTTP status; a job has none.

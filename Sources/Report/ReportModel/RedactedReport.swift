@@ -114,6 +114,10 @@ class ReportRedaction {
 
   private func redact(_ entry: inout ErrorList.Entry) {
     hide(&entry.sample)
+    for index in entry.instances.indices {
+      hide(&entry.instances[index].message)
+      hide(&entry.instances[index].line)
+    }
     redact(&entry.error)
     hide(&entry.work)
     update(&entry.code, redact)

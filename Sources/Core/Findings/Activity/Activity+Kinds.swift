@@ -59,6 +59,7 @@ extension Activity {
       } else if sort.isFailure {
         latest = (later.latest ?? later.first).following(start)
         latest?.namedLevel = nil
+        latest?.chain = nil
       }
       addGap(until: later.bursts.kept.first?.first.time)
       if let more = later.gaps { addGaps(more) }

@@ -56,7 +56,7 @@ package struct Activity: Equatable, Sendable, Codable {
   /// The entries of one route, which has a second one for its responses of 404.
   package func routes(hash: UInt64) -> [Route] { routeTable.values(hash: hash) }
 
-  /// Adds an error or a warning; `new` is called only for the first of its group.
+  /// Adds an error or a warning; `new` is called only for the first of a burst.
   package mutating func addError(_ key: ErrorGroup.Key, at place: Occurrence, new: () -> ErrorGroup)
   {
     if case nil = errorGroups { errorGroups = ErrorGroups() }

@@ -30,6 +30,8 @@ package struct ErrorGroup: Equatable, Sendable, Codable {
   /// Whether a rule knows that record, and not as trouble.
   package let isHarmless: Bool
   package internal(set) var bursts: Bursts = Bursts()
+  /// Nil for a single burst, and in what earlier releases stored.
+  var laterInstances: [Instance]?
 
   package init(_ key: Key, _ error: LoggedError, sample: Evidence, isHarmless: Bool = false) {
     self.key = key
@@ -61,10 +63,11 @@ package struct ErrorGroups: Equatable, Sendable, Codable {
 
   init(_ groups: [ErrorGroup]) { all = groups }
 
-  /// Counts a record; `new` is called only for the first of its group.
+  /// Counts a record; `new` is called only for the first of a burst.
   package mutating func add(_ key: ErrorGroup.Key, at place: Occurrence, new: () -> ErrorGroup) {
     let index = index(of: key, new: new)
     all[index].bursts.add(place, pause: .silence, limit: Self.maxBursts)
+    if all[index].bursts.kept.last?.count == 1 { all[index].keep(new().instances) }
   }
 
   /// Appends the groups of a later part of the log, which begins after `start`.
@@ -80,8 +83,12 @@ package struct ErrorGroups: Equatable, Sendable, Codable {
       var empty = group
       empty.bursts = Bursts()
       empty.sample.line = group.sample.line.map { $0 + start.line }
+      empty.laterInstances = nil
       let index = index(of: group.key) { empty }
       all[index].bursts.append(group.bursts, after: start, pause: .silence, limit: Self.maxBursts)
+      var instances = group.instances
+      for position in instances.indices { instances[position].line.line? += start.line }
+      all[index].keep(instances)
     }
   }
 
@@ -144,7 +151,8 @@ package struct ErrorGroups: Equatable, Sendable, Codable {
 
   var isPlausible: Bool {
     omitted.isPlausibleCount && all.count <= Self.capacity
-      && all.allSatisfy { $0.bursts.isPlausible && $0.sample.line?.isPlausibleCount != false }
+      && all.allSatisfy(\.bursts.isPlausible)
+      && all.flatMap(\.instances).compactMap(\.line.line).allSatisfy(\.isPlausibleCount)
   }
 }
 

@@ -17,7 +17,7 @@ package struct Excerpt: Equatable, Sendable, Codable {
   private var line = ByteCopy()
   private var message = ByteCopy()
   /// Nil unless the record is kept as a failure.
-  private var failure: (reasons: [String], lineOffsets: [Int])?
+  private var failure: (reasons: [String], lineOffsets: [Int], causes: [Int])?
 
   package static let maxWrittenLength: Int = 600
   package static let maxMessageLength: Int = 1600
@@ -37,14 +37,14 @@ package struct Excerpt: Equatable, Sendable, Codable {
     self.message.overwrite(with: message, front: Self.maxOrdinaryLength + SecretCut.reach)
   }
 
-  /// Keeps both ends of a failure and the `reasons` of its fields; `keepsCauses` also searches its middle.
+  /// Keeps both ends of a failure and the `reasons` of its fields, and the lines with the indexes `causes`.
   package mutating func overwrite(
     line: UnsafeRawBufferPointer, message: UnsafeRawBufferPointer, reasons: [String],
-    lineOffsets: [Int], keepsCauses: Bool
+    lineOffsets: [Int], causes: [Int]
   ) {
-    (fixed, failure) = (nil, (reasons, lineOffsets))
+    (fixed, failure) = (nil, (reasons, lineOffsets, causes))
     let half = Self.maxMessageLength / 2 + SecretCut.reach
-    if keepsCauses, max(line.count, message.count) > 2 * half {
+    if !causes.isEmpty, max(line.count, message.count) > 2 * half {
       fixed = words(line: line, message: message)
     } else {
       self.line.overwrite(with: line, front: half, end: half)
@@ -62,13 +62,13 @@ package struct Excerpt: Equatable, Sendable, Codable {
   }
 
   private func words(line: UnsafeRawBufferPointer, message: UnsafeRawBufferPointer) -> Words {
-    guard let (reasons, lineOffsets) = failure else {
+    guard let (reasons, lineOffsets, indexes) = failure else {
       return Words(
         written: SecretCut.text(line, keeping: 0..<Self.maxOrdinaryLength),
         message: SecretCut.text(message, keeping: 0..<Self.maxOrdinaryLength))
     }
     let (front, end) = message.ends(Self.maxMessageLength)
-    let causes = end == nil ? [] : message.causes(between: Self.maxMessageLength / 2)
+    let causes = end == nil ? [] : message.lines(indexes, between: Self.maxMessageLength / 2)
     var text = ([front] + causes.map(\.text) + [end].compactMap { $0 }).joined(separator: "\n")
     // The lines of the front count from the record's start, and those of the end from its end.
     var offsets = (0...front.lineBreaks).map { lineOffsets.prefix($0 + 1).last ?? 0 }
@@ -101,22 +101,22 @@ extension UnsafeRawBufferPointer {
     return end.map { front + joint + $0 } ?? front
   }
 
-  /// The last `Caused by` lines that `ends` cuts or leaves out, with their numbers from 0.
+  /// Those of some lines that `ends` cuts or leaves out, with their numbers from 0.
   ///
   /// The frames below the innermost cause of a Java trace alone are longer than the kept end.
-  fileprivate func causes(between margin: Int) -> [(index: Int, text: String)] {
-    let (maxCauses, maxLength) = (3, 300)
+  fileprivate func lines(_ wanted: [Int], between margin: Int) -> [(index: Int, text: String)] {
+    let maxLength = 300
     var found: [(index: Int, range: Range<Int>)] = []
     var (start, index) = (0, 0)
     while start < count - margin {
       let rest = self[start...]
       let length = (rest.firstIndex(of: 0x0A) ?? count) - start
-      if start + length > margin, rest.starts(with: "Caused by: ".utf8) {
+      if start + length > margin, wanted.contains(index) {
         found.append((index, start..<(start + Swift.min(length, maxLength))))
       }
       (start, index) = (start + length + 1, index + 1)
     }
-    return found.suffix(maxCauses).map { ($0.index, SecretCut.text(self, keeping: $0.range)) }
+    return found.map { ($0.index, SecretCut.text(self, keeping: $0.range)) }
   }
 
   /// The two parts of `bounded`; a text that fits has no `end`.

@@ -24,6 +24,8 @@ package struct LineSample: Equatable, Sendable, Codable {
   package var signatures: [String]?
   /// The innermost frame of the program's own code, where the excerpt may have lost it.
   package var frame: StackFrame?
+  /// The distances of its exceptions from its first line, the innermost first, where the excerpt is cut.
+  package var chain: [Int]?
   package var excerpt: Excerpt = Excerpt()
 
   package init() {}

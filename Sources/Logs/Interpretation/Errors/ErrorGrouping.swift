@@ -7,8 +7,13 @@ import Rules
 ///
 /// Reading an error is too slow for every record, so records of the same words share one reading.
 struct ErrorGrouping: Sendable {
-  /// The key is nil for a record that is no error or warning of its own.
-  typealias Reading = (level: LineLevel, key: ErrorGroup.Key?)
+  struct Reading {
+    var level: LineLevel
+    /// Nil for a record that is no error or warning of its own.
+    var key: ErrorGroup.Key?
+    /// Whether its innermost message is in an indented line or a further field, which no kind covers.
+    var isNested: Bool = false
+  }
 
   private var known: [UInt64: Reading] = [:]
 
@@ -36,7 +41,7 @@ struct ErrorGrouping: Sendable {
     var words = FNV.combine(Self.hashOfError(in: event), context)
     if let reading = known[words] { return reading }
     if known.count == Self.maxKnown { known.removeAll(keepingCapacity: true) }
-    var reading: Reading = (LevelTable.level(of: event, rules: rules), nil)
+    var reading = Reading(level: LevelTable.level(of: event, rules: rules))
     let found = hasGroup && reading.level >= .warning ? ErrorReading(event) : nil
     if let found, found.error.text.contains(where: \.isLetter), !found.isFragment(of: record) {
       let place = FNV.hash((found.error.frame?.place ?? "").utf8)
@@ -44,6 +49,9 @@ struct ErrorGrouping: Sendable {
         hash: FNV.combine(LineKind.of(found.error.text), place),
         isWarning: reading.level == .warning,
         family: Self.family(of: found.error, place: place, isHarmless: event.isHarmless))
+      reading.isNested =
+        found.hasCauseInField
+        || found.line.index > 0 && (found.line.text.first == " " || !record.fields.isEmpty)
     }
     if let kind, found?.error.frame == nil { words = kind }
     known[words] = reading

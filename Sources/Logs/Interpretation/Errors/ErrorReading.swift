@@ -1,4 +1,5 @@
 import Basics
+import BuiltInPatterns
 import Findings
 import LogStream
 import Redaction
@@ -8,19 +9,28 @@ struct ErrorReading {
   private(set) var error: LoggedError
   /// The line that states the error, and its 0-based number in the record.
   private(set) var line: (text: Substring, index: Int)
+  /// Whether the message ends with a reason from a field of its own.
+  private(set) var hasCauseInField: Bool = false
 
   /// The fields in which loggers put a trace or an exception, the fullest first.
   private static let traceFields = [
     "err.stack", "error.stack", "error.stack_trace", "exception.stacktrace", "stack", "stack_trace",
     "exc_info", "traceback", "exception", "Exception", "@x", "err.message", "error.message",
   ]
+  /// The fields in which they put the reason behind that exception.
+  private static let causeFields = [
+    "err.cause.message", "error.cause.message", "cause.message", "err.cause", "error.cause",
+    "cause",
+  ]
   /// The starts of lines that only go on with the error before them.
   private static let trailers = [
     "During handling of the above", "The above exception was", "(Background on this error",
     "[SQL: ", "[parameters: ", "<html",
   ]
+  private static let separators: [String] = BuiltInPatterns.words("errors/separators")
+  private static let usageHeadings: [String] = BuiltInPatterns.words("errors/usage-headings")
   private static let maxBytes = 1 << 17
-  private static let maxOuter = 4
+  private static let maxCauseBytes = 600
 
   init(_ event: LogEvent) {
     let record = event.record
@@ -44,12 +54,23 @@ struct ErrorReading {
       text = text.replacing(#"\n"#, with: "\n").replacing(#"\t"#, with: "\t").replacing(
         #"\""#, with: "\"")
     }
-    guard text.holds("\n") else {
-      self.init(lines: [text[...]])
-      return
-    }
     self.init(
       lines: text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false).map(Substring.init))
+    if let cause = Self.cause(among: record.fields), !text.contains(cause) {
+      error.message = Self.bounded(error.message.isEmpty ? cause : "\(error.message): \(cause)")
+      hasCauseInField = true
+    }
+  }
+
+  /// The first line of the reason that a structured record gives beside its exception.
+  private static func cause(among fields: RecordFields) -> String? {
+    guard !fields.isEmpty else { return nil }
+    let values = causeFields.compactMap { path in fields.string(atPath: path, limit: maxCauseBytes)
+    }
+    let stated = values.first { value in
+      value.first?.isLetter == true && !["null", "undefined"].contains(value)
+    }
+    return stated.map { value in String(value.prefix { character in character != "\n" }) }
   }
 
   /// A Node.js stack whose first line has the type and the whole message of the error.
@@ -73,12 +94,12 @@ struct ErrorReading {
 
   /// Reads at least one line.
   private init(lines: [Substring]) {
-    let pythonChain = lines.count == 1 ? nil : Self.pythonChain(lines)
-    let chain = lines.count == 1 ? [] : pythonChain ?? Self.chain(lines)
+    let pythonChain = lines.count == 1 ? nil : ExceptionChain.ofPython(lines)
+    let chain = lines.count == 1 ? [] : pythonChain ?? ExceptionChain.ofOtherRuntime(lines)
     let telling =
       MarkedMessage.begins(with: lines[0]) ? MarkedMessage.tellingLine(among: lines) : nil
     let index =
-      chain.first { Self.parts(of: lines[$0]).message.count > 0 } ?? chain.first ?? telling ?? 0
+      chain.first { ExceptionChain.hasMessage(lines[$0]) } ?? chain.first ?? telling ?? 0
     let trace = (chain.isEmpty ? [0] : chain).firstResult { index in
       StackTrace(lines[index], above: Array(lines[..<index]), below: Array(lines[(index + 1)...]))
     }
@@ -87,6 +108,8 @@ struct ErrorReading {
     let countsErrors = type != nil && message.first?.isNumber == true && message.holds(" error")
     if let status = Self.grpcStatus(announcedBy: message, in: lines[(index + 1)...]) {
       message = status
+    } else if let problem = Self.problem(whileReading: message, in: lines[(index + 1)...]) {
+      message += ": " + problem
     } else if countsErrors || (pythonChain != nil && message.last == ":") {
       message = Self.joining(message, withFirstItemOf: lines[(index + 1)...])
     } else if message.isEmpty || message.last == ":" || type == nil && !message.holds(" ") {
@@ -106,7 +129,7 @@ struct ErrorReading {
     let outer = (chain + (isHeader ? [] : [0])).distinct().filter { $0 != index }
     error = LoggedError(
       type: type, message: Self.bounded(message),
-      outer: outer.suffix(Self.maxOuter).map {
+      outer: outer.suffix(ExceptionChain.maxOuter).map {
         Self.bounded(StackTrace.bare(Self.withoutHeader(lines[$0])))
       },
       frame: trace?.frames.first)
@@ -127,6 +150,16 @@ struct ErrorReading {
     return values.isEmpty ? nil : message[..<start] + values.joined(separator: ": ")
   }
 
+  /// YAML's parsers say first what they were doing, and name the problem below an excerpt of the file.
+  private static func problem(whileReading message: String, in lines: ArraySlice<Substring>)
+    -> Substring?
+  {
+    guard message.hasPrefix("while "), lines.first?.trimmed.hasPrefix("in ") == true else {
+      return nil
+    }
+    return lines.prefix(8).first { line in line.first?.isLetter == true }
+  }
+
   /// A message that announces a list, with the first item: a name, and what is wrong with it.
   private static func joining(_ message: String, withFirstItemOf lines: ArraySlice<Substring>)
     -> String
@@ -142,41 +175,8 @@ struct ErrorReading {
     }
   }
 
-  /// The last lines of Python's tracebacks, the innermost first; nil without one.
-  ///
-  /// An exception that was raised while another was handled is an error of its own, so the chain
-  /// goes back only over direct causes.
-  private static func pythonChain(_ lines: [Substring]) -> [Int]? {
-    var chain: [Int] = []
-    var (depth, isCaused): (Int?, Bool) = (nil, false)
-    for (index, line) in lines.enumerated() {
-      let indent = line.utf8.prefix { $0 == 0x20 || $0 == UInt8(ascii: "|") }.count
-      let text = line.dropFirst(indent)
-      if text.hasPrefix("File \"") {
-        depth = indent
-      } else if text.hasPrefix("The above exception was the direct cause") {
-        isCaused = true
-      } else if indent < depth ?? 0, StackTrace.endsTraceback(text) {
-        chain = (isCaused ? chain : []) + [index]
-        (depth, isCaused) = (nil, false)
-      }
-    }
-    return chain.isEmpty ? nil : chain.suffix(2 * maxOuter)
-  }
-
-  /// The first exception of any other runtime and its causes, the innermost first.
-  private static func chain(_ lines: [Substring]) -> [Int] {
-    let first = lines.prefix(48).firstIndex { parts(of: $0).type != nil }
-    let causes = lines.indices.filter { index in
-      lines[index].hasPrefix("Caused by: ")
-        || lines[index].drop(while: \.isWhitespace).hasPrefix("---> ")
-        || lines[index].holds("  [cause]: ")
-    }
-    return (causes.suffix(maxOuter).reversed() + [first].compactMap { $0 }).distinct()
-  }
-
   /// Splits `KeyError: 'x'`; a line that does not begin with the name of an exception has no type.
-  private static func parts(of line: Substring) -> (type: String?, message: String) {
+  static func parts(of line: Substring) -> (type: String?, message: String) {
     let text = StackTrace.bare(withoutHeader(line))
     let name = text.firstWord(with: "._$\\").bounded(to: 120)
     var rest = text[name.endIndex...]
@@ -231,16 +231,25 @@ struct ErrorReading {
   /// Whether the record only goes on with an error that another record states.
   func isFragment(of record: Record) -> Bool {
     guard error.type == nil else { return false }
+    if Self.separators.contains(where: error.message.hasPrefix) { return true }
     // Some programs log each frame of a trace as an error of its own.
     guard record.level == nil else {
       return error.message.hasPrefix("File \"") && error.frame != nil
+        || error.message.hasPrefix("at ") && StackFrame(line.text) != nil
         || error.message.hasPrefix("Traceback (most recent call last): ")
     }
     if Self.trailers.contains(where: error.message.hasPrefix) { return true }
+    if Self.isUsage(record.message) { return true }
     let hasFrames = TraceRules.hasTrace(record.text) || record.text.contains("  File \"")
     return StackFrame(line.text) != nil && LineForm(line.text).isFrame
       || TraceRules.isRestOfTrace(record.text)
       || hasFrames && Complaints.level(of: error.message) == nil
+  }
+
+  /// Whether a text is a section of a program's help, whose options may speak of errors.
+  private static func isUsage(_ text: ByteText) -> Bool {
+    let start = text.firstLine.string(limit: 40).lowercased()
+    return usageHeadings.contains(where: start.hasPrefix) || start.hasPrefix("  --")
   }
 
   private static func bounded(_ text: String) -> String { Evidence(source: "", text: text).text }

@@ -128,7 +128,7 @@ extension StackTrace {
 
   /// The error without the runtime's introduction, its place, and the package of its type.
   static func bare(_ message: Substring) -> String {
-    var text = message.trimmed
+    var text = message.trimmed.dropping("cause: ").dropping("caused by: ")
     for lead: StaticString in [
       "Uncaught ", "Unhandled exception. ", "Caused by: ", "---> ", "[cause]: ", "PHP ",
     ] {

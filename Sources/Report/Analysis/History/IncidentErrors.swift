@@ -25,8 +25,7 @@ enum IncidentErrors {
         continue
       }
       for (index, extent) in shares {
-        var share = entry
-        share.extent = extent
+        var share = entry.during(extent)
         if share.status == .startup { share.status = .other }
         told[order[index]].errors.append(share)
       }

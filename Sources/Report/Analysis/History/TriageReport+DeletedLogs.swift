@@ -35,6 +35,7 @@ extension ErrorList {
       entries[index].extent.count += extent.count
       entries[index].extent.first.time = extent.first.time
       entries[index].remembered += bursts
+      entries[index].instances += group.instances
       entries[index].isPartial = true
       return
     }
@@ -48,7 +49,7 @@ extension ErrorList {
     }
     entry.work = log.activity.work(failedBy: group).map(\.text)
     entry.isPartial = true
-    entry.remembered = bursts
+    (entry.remembered, entry.instances) = (bursts, group.instances)
     let newer = entries.prefix { other in
       other.status == .current || !other.isWarning && other.id != nil && other.status != .startup
     }

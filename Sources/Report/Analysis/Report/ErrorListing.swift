@@ -15,6 +15,8 @@ struct ErrorListing {
 
   /// The seconds around a start in which services miss each other.
   private static let startPeriod = 60.0
+  /// A request logs its exception and the lines that pass it on within so many records.
+  private static let maxRecordsToWrapper = 4
   /// The services with whose routes each other one is compared.
   private static let maxFronts = 8
 
@@ -24,7 +26,7 @@ struct ErrorListing {
     let starts = first + table.rows.flatMap(\.starts)
     for service in timelines {
       let groups = service.activity.errors.all.compactMap { entry(of: $0, in: service, starts) }
-      let logged = Self.joiningHeaders(groups, service.activity)
+      let logged = Self.joiningWrappers(groups, service.activity)
       list.entries +=
         logged + failedWork(of: service, besides: logged).foldingRoutes(of: service.activity)
       list.omitted += service.activity.errors.omitted
@@ -79,6 +81,7 @@ struct ErrorListing {
       $0.key.matches(group.key)
     }
     entry.bursts = (ofReplicas.isEmpty ? [group] : ofReplicas).flatMap(\.bursts.kept)
+    entry.instances = (ofReplicas.isEmpty ? [group] : ofReplicas).flatMap(\.instances)
     entry.isPartial = service.activity.lines.isCut
     entry.isOfCompose = service.name == ServiceTimeline.composeName
     entry.code = code.location(of: group.error, in: service.name)
@@ -128,31 +131,47 @@ struct ErrorListing {
     return extent
   }
 
-  /// Joins an exception with the logger's line before it, where a blank line made them two records.
-  private static func joiningHeaders(_ groups: [ErrorList.Entry], _ activity: Activity)
+  /// Joins each exception with the plain lines that came with it each time, and only announce or repeat it.
+  private static func joiningWrappers(_ groups: [ErrorList.Entry], _ activity: Activity)
     -> [ErrorList.Entry]
   {
-    var joined: [ErrorList.Entry] = []
-    for var entry in groups {
-      defer { joined.append(entry) }
-      let extent = entry.extent
-      guard entry.error.type != nil else { continue }
-      if let header = joined.last, header.error.type == nil, header.extent.count == extent.count,
-        header.extent.first.record + 1 == extent.first.record,
-        header.extent.last.record + 1 == extent.last.record
-      {
-        joined.removeLast()
-        entry.error.outer.append(header.error.text)
-        entry.extent = header.extent
-        entry.keys += header.keys
-        if header.status == .current { entry.status = .current }
-      } else if let note = activity.kinds.first(where: {
-        $0.role == .suspicious && $0.bursts.kept.first?.first.record == extent.first.record - 1
-      }) {
-        entry.error.outer.append(Evidence(source: "", text: note.text).text)
+    var joined = groups
+    var wrappers: Set<Int> = []
+    let notes = activity.kinds.filter { kind in kind.role == .suspicious }
+    for index in groups.indices where groups[index].error.type != nil {
+      let own = groups.indices.filter { other in
+        !wrappers.contains(other) && isWrapper(groups[other], of: groups[index])
+      }
+      wrappers.formUnion(own)
+      for wrapper in own.map({ other in groups[other] }) {
+        joined[index].error.outer.append(wrapper.error.text)
+        joined[index].keys += wrapper.keys
+        joined[index].isWarning = joined[index].isWarning && wrapper.isWarning
+        if wrapper.status == .current { joined[index].status = .current }
+        if wrapper.extent.first.record + 1 == groups[index].extent.first.record {
+          joined[index].extent = wrapper.extent
+        }
+      }
+      let before = groups[index].extent.first.record - 1
+      let note = notes.first { kind in kind.bursts.kept.first?.first.record == before
+      }
+      if own.isEmpty, let note {
+        joined[index].error.outer.append(Evidence(source: "", text: note.text).text)
       }
     }
-    return joined
+    return joined.indices.filter { index in !wrappers.contains(index) }.map { index in joined[index]
+    }
+  }
+
+  private static func isWrapper(_ line: ErrorList.Entry, of exception: ErrorList.Entry) -> Bool {
+    guard line.error.type == nil, line.extent.count == exception.extent.count else { return false }
+    let leads = [
+      exception.extent.first.record - line.extent.first.record,
+      exception.extent.last.record - line.extent.last.record,
+    ]
+    return leads == [1, 1]
+      || leads.allSatisfy { lead in abs(lead) <= maxRecordsToWrapper }
+        && ErrorWords(line.error.text).contains(ErrorWords(exception.error.message))
   }
 
   private static func isOnlyAround(_ starts: [Timestamp], _ group: ErrorGroup) -> Bool {

@@ -7,9 +7,6 @@ enum ErrorChain {
   private static let lead = 0.01
 
   /// Gives the innermost reason the best score of its record, unless only an outer line is a known message.
-  ///
-  /// The reason is the end of a Python traceback, the deepest `Caused by` that names something, or
-  /// the line after the header of a panic.
   static func promotingReason(in record: [ClassifiedLine]) -> [ClassifiedLine] {
     if record.first.map({ line in MarkedMessage.begins(with: line.messageText[...]) }) == true {
       return tellingLines(of: record)
@@ -23,6 +20,9 @@ enum ErrorChain {
     var lines = record
     lines[index].score = max(lines[index].score, best.score + lead)
     lines[index].statedLevel = max(lines[index].statedLevel, best.statedLevel)
+    if lines[index].objects.isEmpty, lines[index].failureClass == best.failureClass {
+      lines[index].objects = best.objects
+    }
     (lines[index].isFrame, lines[index].isPlain) = (false, false)
     return lines.filter { !isTracebackHeader($0) }
   }
@@ -71,19 +71,20 @@ enum ErrorChain {
     record.messageText.split(separator: "\n").dropFirst().contains { LineForm($0).isFrame }
   }
 
+  /// The innermost exception that a rule knows, else the innermost one with a message.
+  ///
+  /// Of those about a peer, the innermost one that names it says most.
   private static func reason(in record: [ClassifiedLine]) -> Int? {
-    if let header = record.lastIndex(where: isTracebackHeader) {
-      // A logger may indent the whole traceback, so the first frame gives the depth.
-      let rest = record[(header + 1)...]
-      let depth = max(1, rest.first.map(indent) ?? 0)
-      return rest.firstIndex { indent(of: $0) < depth && !$0.isFrame }
+    let chain = (record.first?.candidate.chain ?? []).compactMap { offset in
+      record.firstIndex { line in line.offset == offset }
     }
-    if record.first?.messageText.hasPrefix("  File \"") == true {
-      return record.firstIndex { line in indent(of: line) == 0 && !line.isFrame }
+    let known = chain.filter { index in record[index].knownClass != nil }
+    let naming = known.first { index in
+      record[index].failureClass == record[known[0]].failureClass
+        && (record[index].failureClass?.isAboutPeer == false || !record[index].objects.isEmpty)
     }
-    let causes = record.indices.filter { namesCause(record[$0]) }
-    let known = causes.last { record[$0].quality >= .knownMessage }
-    if let cause = known ?? causes.last { return cause }
+    let stated = chain.first { index in ExceptionChain.hasMessage(record[index].messageText[...]) }
+    if let index = naming ?? known.first ?? stated ?? chain.first { return index }
     let panic = record.dropLast().firstIndex { line in
       line.endsWithColon && line.messageText.contains("panicked at")
     }
@@ -92,15 +93,5 @@ enum ErrorChain {
 
   private static func isTracebackHeader(_ line: ClassifiedLine) -> Bool {
     line.messageText.drop(while: \.isWhitespace).hasPrefix("Traceback (most recent call last)")
-  }
-
-  /// Whether a message follows the name of the exception: `Caused by: a.B: no such table`.
-  private static func namesCause(_ line: ClassifiedLine) -> Bool {
-    let parts = line.messageText.drop(while: \.isWhitespace).split(separator: ": ", maxSplits: 2)
-    return parts.count == 3 && parts[0] == "Caused by" && parts[2] != "null"
-  }
-
-  private static func indent(of line: ClassifiedLine) -> Int {
-    line.messageText.prefix(while: \.isWhitespace).count
   }
 }

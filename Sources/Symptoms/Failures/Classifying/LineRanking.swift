@@ -1,4 +1,5 @@
 import Findings
+import Health
 
 /// Ranks the lines of one service by how well they explain its failure.
 ///
@@ -19,6 +20,10 @@ struct LineRanking {
     static let beforeExit = 0.46
     static let beforeReady = -0.62
     static let afterReady = 0.28
+    /// A connection has failed once, and another error goes on after that.
+    static let passed = -2.0
+    /// Keeps the order among errors that are put before a warning.
+    static let order = 0.001
   }
 
   /// The minimum score of a line that is worth showing.
@@ -49,8 +54,15 @@ struct LineRanking {
     }
     // Stack frames count only if there is nothing else.
     let hasMessage = lines.contains { !$0.isHarmless && !$0.isFrame }
-    return lines.filter { !$0.isHarmless && !($0.isFrame && hasMessage) }.map { line in
+    let repeating = lines.filter { line in
+      line.isOwnError && line.count >= HealthPolicy.minRepeats && line.knownClass != nil
+    }
+    let lastRepeat = repeating.map(\.last).max() ?? 0
+    let scored = lines.filter { !$0.isHarmless && !($0.isFrame && hasMessage) }.map { line in
       var line = line
+      if line.count == 1, line.failureClass?.isAboutPeer == true, line.last < lastRepeat {
+        line.score += Weight.passed
+      }
       if line.statesError,
         !(line.first - Self.maxRunGap..<line.first).contains(where: errorRecords.contains)
       {
@@ -70,8 +82,27 @@ struct LineRanking {
         line.score += isAfter ? Weight.afterReady : Weight.beforeReady
       }
       return line
-    }.sorted {
+    }
+    return Self.puttingErrorsFirst(scored).sorted {
       ($1.score, $0.first, $0.offset) < ($0.score, $1.first, $1.offset)
+    }
+  }
+
+  /// Raises errors above warnings and the remains of traces, whatever words those have.
+  ///
+  /// Only a plain error that no rule knows, such as `giving up`, says less than a known warning.
+  private static func puttingErrorsFirst(_ lines: [ClassifiedLine]) -> [ClassifiedLine] {
+    let asides = lines.filter(\.isAside)
+    guard let best = asides.map(\.score).max() else { return lines }
+    let bestUnknown = asides.filter { line in line.knownClass == nil }.map(\.score).max()
+    return lines.map { line in
+      guard line.isOwnError,
+        let rival = line.knownClass != nil || line.isException ? best : bestUnknown,
+        line.score <= rival
+      else { return line }
+      var line = line
+      line.score = rival + Weight.order * max(1, line.score + 10)
+      return line
     }
   }
 
@@ -86,6 +117,20 @@ struct LineRanking {
       }
       return line
     }
+  }
+}
+
+extension ClassifiedLine {
+  /// Whether it is of an error that gives a reason.
+  fileprivate var isOwnError: Bool {
+    candidate.errorKey?.isWarning == false && !candidate.isHarmless && !isHarmless && !isPlain
+      && !isFrame && !isSummary
+  }
+
+  /// Whether it is of a warning, or of a record that is only a piece of an error.
+  fileprivate var isAside: Bool {
+    candidate.level == .warning
+      || candidate.errorKey == nil && candidate.messageText.first?.isWhitespace == true
   }
 }
 

@@ -100,7 +100,7 @@ extension Activity {
       guard sort.isFailure || role.isTrouble else {
         return sample.overwrite(with: event, at: place)
       }
-      sample.overwrite(withFailure: event, at: place, keepsCauses: isFirst)
+      sample.overwrite(withFailure: event, at: place, chain: isFirst && isCut ? event.chain : [])
       (sample.signatures, sample.frame, sample.errorKey) = (signatures(), frame, event.errorKey)
       if isFirst { sample.namedLevel = LineLevel(event.namedLevel) }
     }
@@ -125,16 +125,19 @@ extension LineSample {
   }
 
   fileprivate mutating func overwrite(
-    withFailure event: LogEvent, at place: Occurrence, keepsCauses: Bool
+    withFailure event: LogEvent, at place: Occurrence, chain indexes: [Int]
   ) {
     describe(event, at: place)
     // Some write the reason into a field of its own.
     let hasReason =
       !event.reasons.isEmpty || recordLevel == .quiet && !event.message.isEmpty
       || event.isFailureInMessage
+    let offsets = event.record.lineOffsets
+    let distances = indexes.filter(offsets.indices.contains).map { index in offsets[index] }
+    chain = distances.isEmpty ? nil : distances
     excerpt.overwrite(
       line: event.firstLine, message: hasReason ? event.message : event.text,
-      reasons: event.reasons, lineOffsets: event.record.lineOffsets, keepsCauses: keepsCauses)
+      reasons: event.reasons, lineOffsets: offsets, causes: indexes)
   }
 
   private mutating func describe(_ event: LogEvent, at place: Occurrence) {
@@ -156,6 +159,12 @@ extension LogEvent {
   var isDetail: Bool {
     record.message.hasPrefix("DETAIL:") && message.count > 7
       || record.message.hasPrefix("HINT:") && message.count > 5
+  }
+
+  /// The indexes of the lines that state its exceptions, the innermost first; reading them is slow.
+  var chain: [Int] {
+    let lines = record.message.string.utf8.split(separator: 0x0A, omittingEmptySubsequences: false)
+    return ExceptionChain.indexes(in: lines.map(Substring.init))
   }
 
   /// The first line of the record, as a report quotes it.

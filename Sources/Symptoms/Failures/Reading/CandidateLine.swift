@@ -1,6 +1,7 @@
 import Basics
 package import Findings
 import Health
+import Interpretation
 
 /// One kind of line of an activity, or one of its last records, as the classifier reads it.
 package struct CandidateLine: Equatable, Sendable {
@@ -36,6 +37,17 @@ package struct CandidateLine: Equatable, Sendable {
   var isCountPartial = false
   var namedLevel: LineLevel?
   var errorKey: ErrorGroup.Key?
+  /// See `LineSample.chain`.
+  var keptChain: [Int]?
+
+  /// The indexes of the lines of `messageText` that state its exceptions, the innermost first.
+  var chain: [Int] {
+    let lines = messageText.split(separator: "\n", omittingEmptySubsequences: false)
+    guard let keptChain else { return ExceptionChain.indexes(in: lines) }
+    return keptChain.compactMap { distance in
+      lines.indices.last { index in lineNumber(at: index) == line &+ distance }
+    }
+  }
 
   /// Whether it repeats at a multiple of five seconds, as a line that a health check causes does.
   package var isSteady: Bool {
@@ -123,7 +135,7 @@ extension CandidateLine {
       isHarmless: sample.isHarmless, written: Self.fromMessage(words.written),
       messageText: words.message, lineOffsets: words.lineOffsets, first: place.record,
       last: place.record, lastTime: place.time, signatures: sample.signatures,
-      innermostFrame: sample.frame, errorKey: sample.errorKey)
+      innermostFrame: sample.frame, errorKey: sample.errorKey, keptChain: sample.chain)
   }
 
   init(_ kind: Activity.Kind, of lines: LineKinds) {

@@ -21,9 +21,19 @@ extension LogAnalysis {
   package func symptom(of kind: Activity.Kind, in burst: Burst) -> Symptom? {
     let lines = classifier.lines(of: CandidateLine(kind.first)).filter { !$0.isFrame }
     guard let best = lines.max(by: { $0.score < $1.score }), !best.isPlain else { return nil }
-    var symptom = Symptom(.line, best.text, in: burst, level: .init(kind.first.level))
+    let text = ownText(of: burst, of: kind) ?? best.text
+    var symptom = Symptom(.line, text, in: burst, level: .init(kind.first.level))
     (symptom.failureClass, symptom.isException) = (best.knownClass, best.isException)
     symptom.isRoutine = kind.isHarmless || best.isHarmless
     return symptom
+  }
+
+  /// The error with which a burst began, if its values are not those of the first of its kind.
+  private func ownText(of burst: Burst, of kind: Activity.Kind) -> String? {
+    guard let group = errors.all.first(where: { group in group.key.matches(kind.first.errorKey) }),
+      let own = group.instance(at: burst.first),
+      own.message != group.instance(at: kind.first.place)?.message
+    else { return nil }
+    return LoggedError(type: group.error.type, message: own.message).text
   }
 }

@@ -42,6 +42,7 @@ package struct LogAnalysis: Sendable {
 
   let service: Service
   let classifier: LineClassifier
+  let errors: ErrorGroups
   /// The products that its image, its name or its banner shows.
   package var products: Set<String> { classifier.products }
   /// The symptoms, the most relevant first.
@@ -58,7 +59,7 @@ package struct LogAnalysis: Sendable {
   private static let maxTraces = 24
 
   init(_ service: Service, _ activity: Activity, _ classifier: LineClassifier) {
-    (self.service, self.classifier) = (service, classifier)
+    (self.service, self.classifier, self.errors) = (service, classifier, activity.errors)
     let suspects = activity.suspects.map { $0.continued(in: activity) }
     let ready = classifier.lastReady(of: activity)
     let requests = RequestSymptoms(activity)

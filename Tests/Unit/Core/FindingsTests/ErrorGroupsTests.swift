@@ -14,6 +14,33 @@ struct ErrorGroupsTests {
     return activity
   }
 
+  /// One error at each of some seconds, with that second as its message.
+  private func errors(at seconds: [Int]) -> ErrorGroups {
+    var errors = ErrorGroups()
+    let key = ErrorGroup.Key(hash: 1, isWarning: false)
+    for (line, second) in zip(1..., seconds) {
+      let time = Timestamp(nanoseconds: Int64(second) * 1_000_000_000)
+      errors.add(key, at: Occurrence(record: line, line: line, time: time)) {
+        let sample = Evidence(source: "a", line: line, time: time)
+        return ErrorGroup(key, LoggedError(message: "\(second)"), sample: sample)
+      }
+    }
+    return errors
+  }
+
+  @Test(arguments: 0...5) func eachBurstKeepsItsFirstErrorWhereverTheLogIsCut(cut: Int) {
+    let seconds = [0, 1, 100, 101, 200]
+    var joined = errors(at: Array(seconds[..<cut]))
+    joined.append(
+      errors(at: Array(seconds[cut...])), after: Occurrence(record: cut, line: cut, time: nil))
+    #expect(joined.all.flatMap(\.instances).map(\.message) == ["0", "100", "200"])
+    #expect(joined == errors(at: seconds))
+  }
+
+  @Test func aForgottenBurstKeepsNoError() {
+    #expect(errors(at: (0..<99).map { $0 * 100 }).all.flatMap(\.instances).count == 16)
+  }
+
   @Test func aFloodLeavesTheNewestAndTheFrequentGroups() {
     let errors = activity([0, 0, 0] + Array(1...1000)).errors
     #expect(errors.all.count <= 256)

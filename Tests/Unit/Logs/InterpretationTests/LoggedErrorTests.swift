@@ -62,6 +62,32 @@ struct LoggedErrorTests {
     #expect(key(Self.python("KeyError: till 17")) != first)
   }
 
+  @Test(arguments: [
+    #"{"level":"error","msg":"unpaid","error":"fetch failed","cause":"REASON","stack":"TypeError: fetch failed\n    at f (/app/a.js:4:2)"}"#,
+    #"{"level":"error","msg":"unpaid","err":{"message":"fetch failed","cause":{"message":"REASON"}}}"#,
+    "TypeError: fetch failed\n    at f (/app/a.js:4:2) {\n  cause: Error: REASON\n}",
+    "TypeError: fetch failed\n    at f (/app/a.js:4:2) {\n  [cause]: Error: REASON\n}",
+    "AggregateError\n    at f (/app/a.js:4:2) {\n  [errors]: [\n    Error: REASON\n  ]\n}",
+  ])
+  func theInnermostMessageDividesGroupsAndKinds(form: String) {
+    let texts = ["till 1 is shut", "till 2 is shut", "till 1 is lost"].map { reason in
+      form.replacing("REASON", with: reason)
+    }
+    let kinds = texts.map { text in text.withByteText { interpreter.event(of: $0).kind } }
+    #expect(key(texts[0]) == key(texts[1]) && key(texts[0]) != key(texts[2]))
+    #expect(kinds[0] == kinds[1] && kinds[0] != kinds[2])
+  }
+
+  @Test(arguments: [
+    ("Options:\n  --strict  fail on the first error", false),
+    ("2026-01-01 10:00:00 ERROR --- End of stack trace from previous location ---", false),
+    ("2026-01-01 10:00:00 ERROR at a.Shop.open(Shop.java:3)", false),
+    ("2026-01-01 10:00:00 ERROR at least one till must be open", true),
+  ])
+  func aPieceOfATraceOrOfAHelpTextIsNoError(text: String, isError: Bool) {
+    #expect((error(text) != nil) == isError)
+  }
+
   @Test func aTraceThatIsCutAnywhereIsStillAnError() {
     let trace = Self.python("KeyError: 'ä'") + "\nCaused by: \n ---> \n\tat (:\n  [cause]: Error ["
     for length in 0...trace.count {
