@@ -144,7 +144,7 @@ rules:
       - 'ImproperlyConfigured: The {variable:word} setting must not be empty'
       - 'validation error for Settings'
       - 'validation errors for Settings'
-    unless: ['[type=extra_forbidden']
+    unless: ['[type=extra_forbidden', '(type=type_error.', '_parsing, input_value=', '[type=literal_error', '[type=enum,']
     source: 'CPython and the named libraries'
     examples:
       match:

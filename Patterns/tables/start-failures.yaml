@@ -108,7 +108,7 @@
   match:
     - 'didn''t complete successfully'
 - id: start-dependency-unhealthy
-  title: It was not started because a dependency is not healthy
+  title: Compose gave up waiting for a health check
   match:
     - 'is unhealthy'
     - 'dependency failed to start'

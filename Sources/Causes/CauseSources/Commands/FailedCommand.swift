@@ -65,10 +65,14 @@ struct FailedCommand: CauseSource {
   /// Compose only says that a dependency has failed; the errors of that service say why.
   private func isExplainedByLog(_ line: CommandOutput.Line, roots: [String]) -> Bool {
     StartFailure.ofDependencies.contains(StartFailure(line.text))
-      && roots.contains { root in
-        hasLog(root)
-          && (stack.decisive[root]?.failureClass != nil || stack.errors[root]?.isEmpty == false)
-      }
+      && roots.contains { root in hasLog(root) && givesReason(root) }
+  }
+
+  /// A warning explains no failure, unless a rule knows it as one.
+  private func givesReason(_ service: String) -> Bool {
+    let hasError = stack.activities[service]?.errors.all.contains { group in !group.key.isWarning }
+    return stack.decisive[service]?.failureClass != nil
+      || hasError == true && stack.errors[service]?.isEmpty == false
   }
 
   /// Docker cannot start a container while a service that it needs for that, such as a log collector, fails.

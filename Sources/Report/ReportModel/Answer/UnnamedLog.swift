@@ -15,6 +15,9 @@ package struct UnnamedLog {
   /// The words after which a fact names a service; elsewhere the name may be an ordinary word.
   private static let prepositions: Set<String> = ["to", "of", "by"]
 
+  /// The words that open the clauses of a summary.
+  private static let openings: Set<String> = ["Earlier:", "that:"]
+
   package init(in report: TriageReport) {
     let services = report.assessment.services.map(\.name)
     let file = services.count == 1 ? report.singleLogFile : nil
@@ -37,7 +40,10 @@ package struct UnnamedLog {
   /// Names the file in the first sentence of a report.
   package func named(in sentence: String) -> String {
     guard let name, let file, sentence.hasPrefix(name + " ") else {
-      return replacingName(in: sentence, with: file ?? Self.subject) { _ in true }
+      // After another colon, the word is part of a message, such as the name of a missing command.
+      return replacingName(in: sentence, with: file ?? Self.subject) { before in
+        before.last { word in word.hasSuffix(":") }.map(Self.openings.contains) ?? true
+      }
     }
     return "\(file): \(named(inFact: sentence))"
   }
