@@ -47,7 +47,7 @@ struct ProjectAnswers {
     let outcome = answer.reading.outcome
     follow(LineState(isBroken: outcome.report.assessment.isBroken, stopped: answer.stopped))
     if let result = analysis.take() { take(result, lastStop: history.lastStop) }
-    if let latest, isOvertaken(latest, by: outcome.report.assessment, lastStop: history.lastStop) {
+    if let latest, isOvertaken(latest, by: outcome.report, lastStop: history.lastStop) {
       self.latest = nil
       analysis.schedule(by: .now + Self.pause.broken)
     }
@@ -64,7 +64,7 @@ struct ProjectAnswers {
   }
 
   private func isOvertaken(
-    _ result: Result, by present: Assessment, lastStop: ContinuousClock.Instant?
+    _ result: Result, by present: TriageReport, lastStop: ContinuousClock.Instant?
   ) -> Bool {
     guard let outcome = result.value.reading?.outcome else { return false }
     let assessment = outcome.report.assessment
@@ -72,10 +72,11 @@ struct ProjectAnswers {
     let agrees = assessment.isBroken == lines?.showsTrouble
     guard result.began >= (agrees ? turnBefore : lastTurn) else { return true }
     // Without a fault in the lines, only the next analysis can tell that a deployment has helped.
-    if let lastStop, lastStop > result.ended, present.isBroken { return true }
+    if let lastStop, lastStop > result.ended, present.assessment.isBroken { return true }
     let validity = AnalysisValidity(
-      analysed: assessment, end: outcome.logs.compactMap(\.last).max())
-    return validity.isOvertaken(by: present)
+      analysed: assessment, end: outcome.logs.compactMap(\.last).max(),
+      errors: outcome.report.errors.entries)
+    return validity.isOvertaken(by: present.assessment, with: present.errors.entries)
   }
 
   private mutating func beginIfDue(

@@ -1,9 +1,11 @@
 import Basics
 import Docker
 import Findings
+import Health
 package import Intake
 import Live
 package import Redaction
+package import Rules
 
 /// What the engine forgets of a project: the logs of removed containers, and older events.
 ///
@@ -16,6 +18,7 @@ package struct ProjectHistory: Sendable {
     let inspection: [UInt8]
     var log = LineWindow(kept: (first: 0, newest: 2 << 20))
     var isRemoved = false
+    var removal: Timestamp?
   }
 
   /// The oldest first.
@@ -49,29 +52,75 @@ package struct ProjectHistory: Sendable {
       // Other signals make a program reload its settings.
       let isKill = event.action == "kill" && ContainerEvent.stopSignals.contains(event.signal ?? 9)
       if isKill || ["stop", "create"].contains(event.action) { lastStop = .now }
-      if event.action == "destroy" { remove(event.container) }
+      if event.action == "destroy" { remove(event.container, at: event.time) }
     default: break
     }
   }
 
-  private mutating func remove(_ id: String) {
+  private mutating func remove(_ id: String, at time: Timestamp?) {
     guard let index = containers.firstIndex(where: { $0.id == id }) else { return }
     containers[index].isRemoved = true
+    containers[index].removal = time
     let removed = containers.indices.filter { containers[$0].isRemoved }
     if removed.count > Self.maxRemoved { containers.remove(at: removed[0]) }
   }
 
-  /// Adds the forgotten events, and the log of a replaced container as an older part of the new one.
-  package func complete(_ stack: inout CollectedStack) {
-    let listed = ListedContainer.list(stack.members.first { $0.name == "ps.jsonl" }?.bytes ?? [])
-    let paths = Set(stack.members.map(\.name))
-    for present in listed {
-      let earlier = containers.filter { $0.name == present.name }.prefix { $0.id != present.id }
-      let lines = earlier.flatMap(\.log.bytes)
-      let names = [present.name, present.service].map { "logs/\($0).log" }
-      guard !lines.isEmpty, let path = names.first(where: paths.contains) else { continue }
-      stack.members.append(.init(name: path + ".1", bytes: lines, content: .log(nil)))
+  /// Adds the forgotten events, and the logs of removed containers as the history of a report.
+  ///
+  /// - Returns: The secrets that those logs have labelled.
+  package func complete(_ stack: inout CollectedStack, _ index: RuleIndex) -> [LoggedSecrets.Secret]
+  {
+    addEvents(to: &stack)
+    let gone = containers.filter(\.isRemoved).compactMap { container in kept(container, index) }
+    guard !gone.isEmpty else { return [] }
+    let stored = stack.members.first { member in member.name == StackHistory.name }
+    var history = stored.flatMap { member in StackHistory(json: member.bytes) } ?? StackHistory()
+    for (log, _) in gone { Self.add(log, to: &history) }
+    stack.members.removeAll { member in member.name == StackHistory.name }
+    stack.members.append(
+      .init(name: StackHistory.name, bytes: history.json, content: .kind(.workspace)))
+    return gone.flatMap(\.secrets)
+  }
+
+  /// The pipe has the last lines of a container, and a report may have kept older ones.
+  private static func add(_ log: KeptLog, to history: inout StackHistory) {
+    var log = log
+    if let known = history.logs.firstIndex(where: { stored in stored.id == log.id }) {
+      if log.start.seconds(since: history.logs[known].start) > Sighting.tolerance {
+        log.container = nil
+      } else {
+        log.container = history.logs.remove(at: known).container ?? log.container
+      }
     }
+    history.logs.append(log)
+  }
+
+  /// Nil for a container without lines.
+  private func kept(_ container: Container, _ index: RuleIndex)
+    -> (log: KeptLog, secrets: [LoggedSecrets.Secret])?
+  {
+    guard let inspection = (try? ContainerInspection.list(json: container.inspection))?.first else {
+      return nil
+    }
+    var logs = LiveLogs(index)
+    logs.note(container.id, service: inspection.service, image: inspection.image)
+    container.log.bytes.withUnsafeBytes { bytes in logs.take(bytes, of: container.id) }
+    logs.endRun(of: container.id)
+    let pass = logs.pass
+    guard let activity = pass.activities[inspection.service],
+      let seen = [container.removal, activity.end].compactMap(\.self).max()
+    else { return nil }
+    var log = KeptLog(
+      id: inspection.id, name: inspection.name, service: inspection.service, seen: seen,
+      activity: activity)
+    let engine = EngineRecords(events: .init(ContainerEvent.list(lines: events.bytes).events))
+    log.container = engine.timelines(of: [inspection]).first
+    log.image = inspection.image
+    log.findings = pass.matcher.findings.all
+    return (log, pass.secrets.all)
+  }
+
+  private func addEvents(to stack: inout CollectedStack) {
     guard let index = stack.members.firstIndex(where: { $0.name == "events.jsonl" }) else { return }
     let known = stack.members[index].bytes
     let lines = (events.bytes + known).split(separator: 0x0A).distinct().map { line in

@@ -191,12 +191,13 @@ struct AnalyzeCommand: Command {
     let canStream = analysis.selection == nil && analysis.baseline == nil
     var collected = try stack.collect(
       analysingBy: canStream ? loading : nil, progress: terminal.showProgress)
-    history?.complete(&collected)
+    let deletedSecrets = history?.complete(&collected, knowledge.index) ?? []
     terminal.showProgress("")
     var analysis = analysis
     // For a running stack, relative times count from now.
     analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
-    let reading = try knowledge.analyze([.collected(collected)], analysis, terminal: terminal)
+    var reading = try knowledge.analyze([.collected(collected)], analysis, terminal: terminal)
+    reading.outcome.secrets += deletedSecrets
     return (reading, collected.problems)
   }
 

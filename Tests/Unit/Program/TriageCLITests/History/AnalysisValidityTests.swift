@@ -1,4 +1,5 @@
 import Findings
+import ReportModel
 import Testing
 
 @testable import Diagnosis
@@ -36,6 +37,29 @@ struct AnalysisValidityTests {
     var lines = answer(.faulty, 105...110)
     lines.incidents[0].outage = nil
     #expect(isOvertaken(.recovered, by: lines))
+  }
+
+  /// An error that has come every three seconds since second 91.
+  private func error(count: Int) -> ErrorList.Entry {
+    let first = Occurrence(record: 1, line: 1, time: time(91))
+    let last = Occurrence(record: count, line: count, time: time(88 + 3 * Int64(count)))
+    var entry = ErrorList.Entry(
+      "api", LoggedError(message: "no label"), sample: Evidence(source: "api", text: "no label"),
+      extent: Burst(first: first, last: last, count: count))
+    entry.id = "a1"
+    return entry
+  }
+
+  @Test(arguments: [(false, 4, false), (false, 5, true), (true, 5, false), (true, 8, true)])
+  func aRecoveryYieldsToAnErrorThatGoesOn(wasTolerated: Bool, count: Int, yields: Bool) {
+    var (judged, current) = (error(count: 4), error(count: count))
+    judged.isTolerated = wasTolerated
+    current.status = .current
+    var lines = answer(.faulty, 91...110)
+    lines.incidents[0].outage = nil
+    let validity = AnalysisValidity(
+      analysed: answer(.recovered, 10...20), end: time(100), errors: [judged])
+    #expect(validity.isOvertaken(by: lines, with: [current]) == yields)
   }
 
   @Test func aFaultYieldsOnlyToItsOwnEnd() {

@@ -1,7 +1,9 @@
 import Docker
+import Findings
 import Intake
 import Live
 import Redaction
+import Rules
 import Testing
 
 @testable import Monitoring
@@ -12,13 +14,18 @@ struct ProjectHistoryTests {
     #"{"Type":"container","Action":"\#(action)","Actor":{"ID":"old"},"time":\#(1_790_000_000 + second)}"#
   }
 
-  private static var history: ProjectHistory {
+  private static var history: ProjectHistory { history(after: "unpause") }
+
+  private static func history(after action: String) -> ProjectHistory {
     var history = ProjectHistory()
-    let inspection =
-      #"[{"Id":"old","Name":"/shop-web-1","State":{},"Config":{"Env":["DB_PASSWORD=Kx93-hidden-Pw"]}}]"#
+    let inspection = """
+      [{"Id":"old","Name":"/shop-web-1","State":{},"Config":{"Env":["DB_PASSWORD=Kx93-hidden-Pw"],
+      "Labels":{"com.docker.compose.service":"web"}}}]
+      """
     history.add(container: "old", name: "shop-web-1", inspection: Array(inspection.utf8))
-    Array("KeyError\n".utf8).withUnsafeBytes { history.take(.lines(container: "old", $0)) }
-    for line in [event("pause", at: 1), event("unpause", at: 2)].map({ Array($0.utf8) }) {
+    let text = "2026-01-01T10:00:00.000000000Z ERROR no login with password=Zq71-logged-Pw\n"
+    Array(text.utf8).withUnsafeBytes { history.take(.lines(container: "old", $0)) }
+    for line in [event("pause", at: 1), event(action, at: 2)].map({ Array($0.utf8) }) {
       for event in ContainerEvent.list(lines: line).events {
         history.take(.event(event, line: line))
       }
@@ -26,32 +33,36 @@ struct ProjectHistoryTests {
     return history
   }
 
-  private static func member(_ path: String, id: String, name: String = "shop-web-1") -> String? {
-    let files = [
-      "ps.jsonl":
-        #"{"ID":"\#(id)","Names":"\#(name)","State":"running","Labels":"com.docker.compose.service=web"}"#,
-      "logs/web.log": "ready", "events.jsonl": event("unpause", at: 2),
-    ]
+  private static func completed(after action: String) -> (files: [String: [UInt8]], secrets: Int) {
+    let files = ["logs/web.log": "ready", "events.jsonl": event("unpause", at: 2)]
     let members = files.map {
       CollectedStack.Member(name: $0, bytes: Array(($1 + "\n").utf8), content: .unknown)
     }
     var stack = CollectedStack(name: "shop", members: members, problems: [])
-    history.complete(&stack)
-    return stack.members.first { $0.name == path }.map { String(decoding: $0.bytes, as: UTF8.self) }
+    let secrets = history(after: action).complete(&stack, .builtInFormats)
+    return (Dictionary(stack.members.map { ($0.name, $0.bytes) }) { $1 }, secrets.count)
   }
 
-  @Test func theLogOfAReplacedContainerPrecedesTheNewOne() {
-    #expect(Self.member("logs/web.log.1", id: "new") == "KeyError\n")
+  @Test func theLogOfARemovedContainerIsHistoryAndNoPartOfThePresentLog() throws {
+    let files = Self.completed(after: "destroy").files
+    #expect(files.keys.sorted() == ["events.jsonl", "history.json", "logs/web.log"])
+    let history = try #require(StackHistory(json: files["history.json"] ?? []))
+    #expect(history.logs.map(\.service) == ["web"])
+    #expect(history.logs.first?.activity.errors.all.count == 1)
   }
 
-  @Test(arguments: [("old", "shop-web-1"), ("new", "shop-web-2")])
-  func neitherTheSameContainerNorAnotherReplicaGetsIt(id: String, name: String) {
-    #expect(Self.member("logs/web.log.1", id: id, name: name) == nil)
+  @Test func aContainerThatIsStillThereIsNoHistory() {
+    #expect(Self.completed(after: "unpause").files["history.json"] == nil)
+  }
+
+  @Test func theSecretsThatARemovedLogHasLabelledArePassedOn() {
+    #expect(Self.completed(after: "destroy").secrets == 1)
   }
 
   @Test func aForgottenEventIsAddedAndAKnownOneIsNotDoubled() {
+    let events = Self.completed(after: "unpause").files["events.jsonl"] ?? []
     #expect(
-      Self.member("events.jsonl", id: "old")
+      String(decoding: events, as: UTF8.self)
         == "\(Self.event("pause", at: 1))\n\(Self.event("unpause", at: 2))\n")
   }
 
