@@ -262,6 +262,15 @@ formats:
       - line: '{"logger":"http.log.access","request":{"method":"GET","uri":"/"},"duration":0.25,"status":200}'
         gives: {duration: 0.25}
 
+  # Some releases of Caddy give the level `error` to every status from 400.
+  - match: ['"logger":"http.log.access{}"handled request"{}"status":4', 'http.log.access{}handled request{}"status": 4']
+    level: info
+    examples:
+      - line: '{"level":"error","logger":"http.log.access","msg":"handled request","request":{"method":"GET","uri":"/a"},"status":404}'
+        gives: {level: info, isError: false}
+      - line: '{"level":"error","logger":"http.log.access","msg":"handled request","request":{"method":"GET","uri":"/a"},"status":502}'
+        gives: {level: error}
+
   # Envoy, HAProxy and Caddy, when the client left before any response. Traefik writes 0 for a WebSocket,
   # and Caddy, with the message NOP, for a request that no route handles (modules/caddyhttp/server.go).
   - match:

@@ -93,10 +93,8 @@ package struct Difference: Codable, Equatable, Sendable {
   package var changes: [Change] = []
   package var departure: Deviation?
 
-  /// Whether a change takes a route away, so that its 404s are meant.
-  package var removesRoute: Bool {
-    changes.contains { change in change.shown.newStatus.map(ResponseKind.init) == .notFound }
-  }
+  /// The statuses that changes ask for, such as 404 for a route that was taken away.
+  package var intendedStatuses: Set<Int> { Set(changes.compactMap(\.shown.newStatus)) }
 
   /// By service, one of each kind of line that comes with the refusals that a change asks for.
   package var announced: [String: [String]]?

@@ -9,7 +9,7 @@ extension Activity {
     package var text: String = ""
     package var source: String = ""
     package var line: Int = 0
-    /// Whether the other logs show that a stop killed it; nil until they are compared.
+    /// Whether the logs show that a stop ended it; nil until they are compared.
     package var isStopTimeout: Bool?
 
     package init(status: Int, time: Timestamp? = nil) { (self.status, self.time) = (status, time) }

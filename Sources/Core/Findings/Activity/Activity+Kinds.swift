@@ -137,8 +137,11 @@ extension Activity {
 
     init(_ text: String) { self.text = text }
 
-    /// The server errors and the refusals since its last success, and the redirects since its last page.
-    package var openFailures: Burst? { failures.last(after: successes) }
+    /// The server errors since its last success or usual answer.
+    package var openFailures: Burst? {
+      resumedRefusals == nil ? failures.last(after: successes) : nil
+    }
+    /// The refusals since its last success, and the redirects since its last page.
     package var openRefusals: Burst? { refusals.last(after: successes) }
     package var openRedirects: Burst? { redirects.last(after: pages) }
 
@@ -188,19 +191,24 @@ extension Activity {
       }
     }
 
-    mutating func addNotFound(at place: Occurrence, _ spread: RequestSpread?, line: Evidence) {
+    mutating func addRefusal(
+      status: Int, at place: Occurrence, _ spread: RequestSpread?, line: Evidence
+    ) {
       var place = place
       place.successes = successes
+      let hasFailed = failures.count > 0
       if case nil = usage { usage = RouteUsage() }
-      usage?.addNotFound(at: place, spread, line: line)
+      usage?.updateRefusals(of: status) { known in
+        known.add(at: place, spread, line: line, hasFailed: hasFailed)
+      }
     }
 
     mutating func appendUsage(of later: Route, after earlier: Occurrence) {
       var earlier = earlier
       earlier.successes = successes
       if case nil = usage, later.usage != nil { usage = RouteUsage() }
-      usage?.append(
-        later.usage ?? RouteUsage(), after: earlier, hasFailed: later.failures.count > 0)
+      let hasFailed = (earlier: failures.count > 0, later: later.failures.count > 0)
+      usage?.append(later.usage ?? RouteUsage(), after: earlier, hasFailed: hasFailed)
     }
 
     mutating func append(_ later: Route, after earlier: Occurrence) {

@@ -101,10 +101,11 @@ package struct Activity: Equatable, Sendable, Codable {
     routeTable.update(key, new: { Route(route()) }) {
       $0.add(status: status, seconds: seconds, at: place, spread: ofPath, sample: sample)
     }
-    guard request.response == .notFound else { return }
+    guard request.outcome == .refused else { return }
     // Once a route has an entry of its own, no scanner displaces its runs of 404s.
-    routeTable.update(routeTable.key(before: key) ?? key, new: { Route(route()) }) {
-      $0.addNotFound(at: place, ofPath, line: sample())
+    let own = request.response == .notFound ? routeTable.key(before: key) : nil
+    routeTable.update(own ?? key, new: { Route(route()) }) {
+      $0.addRefusal(status: status, at: place, ofPath, line: sample())
     }
   }
 

@@ -39,7 +39,7 @@ package struct Burst: Equatable, Sendable, Codable {
   package var count: Int
   /// How long its work took; only a burst of long work has it.
   package var spent: TimeSpent?
-  /// The clients and paths of its requests; only failed requests and runs of 404s have it.
+  /// The clients and paths of its requests; only failed requests and refusals have it.
   package var spread: RequestSpread?
 
   package init(first: Occurrence, last: Occurrence, count: Int) {

@@ -53,9 +53,10 @@ extension Outage {
     case .stalled where service != front: return "\(be) holding up the \(unit)s of \(front)"
     case .stalled where measure == .skipped: return "\(be) stalled: each run \(be) skipped"
     case .stalled: return "\(be) stalled with unfinished \(unit)s"
-    case .failed where isNotFound:
+    case .failed where isOfRefusals:
       let served = route.map { "\($0), which it" } ?? "routes that it"
-      return "\(isOpen ? "answers" : "answered") 404 to \(served) served before"
+      let statuses = refusalStatuses.sorted().map(String.init).joined(separator: " or ")
+      return "\(isOpen ? "answers" : "answered") \(statuses) to \(served) served before"
     case .failed: return "\(isOpen ? "does" : "did") not answer in time"
     }
   }
@@ -88,7 +89,7 @@ extension Incident {
     case .logged: outage.newLine(of: root)
     case .restarted where isRestarted: "probably failed, but the remaining logs do not show why"
     case .restarted: "has just restarted, and no \(outage.unit) has confirmed its recovery yet"
-    case .failedRequests where outage.isNotFound: outage.state(of: root)
+    case .failedRequests where outage.isOfRefusals: outage.state(of: root)
     case .failedRequests: "failed \(outage.unit)s without logging a reason"
     case .waited, .unknown: outage.state(of: root)
     }

@@ -52,8 +52,8 @@ package struct Outage: Equatable, Sendable {
   package var requests: Int?
   /// The route of the failed requests, if they have only one, and others were served meanwhile.
   package var route: String?
-  /// Whether the requests got 404 on routes that had been served before.
-  package var isNotFound: Bool = false
+  /// The 4xx statuses that its requests got on routes that had been served before.
+  package var refusalStatuses: Set<Int> = []
   package var status: Status = .ongoing
   /// How often the fault came, with successful work in between.
   package var episodes: Int = 1
@@ -87,8 +87,9 @@ package struct Outage: Equatable, Sendable {
   package var last: Timestamp? { failures.last.time }
   /// Whether clients wait for an answer, so that no error need show it.
   package var isOfWaiting: Bool { kind != .failed || measure == .abandoned }
+  package var isOfRefusals: Bool { !refusalStatuses.isEmpty }
   /// Whether the period itself is the symptom, since no line need have an error.
-  package var isSilent: Bool { isOfWaiting || isNotFound }
+  package var isSilent: Bool { isOfWaiting || isOfRefusals }
 
   /// Whether work shows it, and not only error lines.
   package var countsRequests: Bool { measure != .errorLines }

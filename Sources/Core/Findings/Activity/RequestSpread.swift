@@ -20,6 +20,10 @@ package struct RequestSpread: Equatable, Sendable, Codable {
     clientBits & ~other.clientBits != 0
   }
 
+  package func sharesClient(with other: RequestSpread) -> Bool {
+    clientBits & other.clientBits != 0
+  }
+
   package func sharesPath(with other: RequestSpread) -> Bool { pathBits & other.pathBits != 0 }
 
   /// The same clients with one other path.

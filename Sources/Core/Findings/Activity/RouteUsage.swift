@@ -1,39 +1,51 @@
-/// Which clients and paths one route has served, and its responses of 404 among those successes.
+/// Which clients and paths one route has served, and its refusals among those successes.
 package struct RouteUsage: Equatable, Sendable, Codable {
   package private(set) var served: RequestSpread?
   /// The same since its last server error.
   package private(set) var servedSinceFailure: RequestSpread?
-  /// The runs of 404s that no success of the route interrupts.
-  package private(set) var notFound = Bursts()
-  package private(set) var lastNotFound: Evidence?
+  /// Sorted by status.
+  package private(set) var refusals: [RefusalRuns] = []
 
-  private static let maxRuns = 8
+  private static let maxStatuses = 8
   /// More paths share too many bits of a spread to be told apart.
   private static let maxRecurringPaths = 16
   private static let minRequestsPerPath = 3
 
   mutating func add(_ outcome: WorkOutcome, _ spread: RequestSpread?) {
-    if outcome == .failed { servedSinceFailure = nil }
+    if outcome == .failed { noteFailure() }
     guard outcome == .done else { return }
     served = served?.adding(spread) ?? spread
     servedSinceFailure = servedSinceFailure?.adding(spread) ?? spread
   }
 
-  mutating func addNotFound(at place: Occurrence, _ spread: RequestSpread?, line: Evidence) {
-    notFound.add(place, spread: spread, pause: .success, limit: Self.maxRuns)
-    lastNotFound = line
+  private mutating func noteFailure() {
+    servedSinceFailure = nil
+    for index in refusals.indices { refusals[index].noteFailure() }
   }
 
-  /// Appends the usage in a later part of the log; `hasFailed` says whether that has a server error.
-  mutating func append(_ later: RouteUsage, after earlier: Occurrence, hasFailed: Bool) {
+  /// Changes the refusals of a status; where there are too many statuses, the highest is dropped.
+  mutating func updateRefusals(of status: Int, _ change: (inout RefusalRuns) -> Void) {
+    let index = refusals.firstIndex { known in known.status >= status } ?? refusals.count
+    if index == refusals.count || refusals[index].status != status {
+      refusals.insert(RefusalRuns(status: status), at: index)
+    }
+    change(&refusals[index])
+    if refusals.count > Self.maxStatuses { refusals.removeLast() }
+  }
+
+  /// Appends the usage in a later part of the log; `hasFailed` says which parts have a server error.
+  mutating func append(
+    _ later: RouteUsage, after earlier: Occurrence, hasFailed: (earlier: Bool, later: Bool)
+  ) {
     served = served?.adding(later.served) ?? later.served
-    if hasFailed { servedSinceFailure = nil }
+    if hasFailed.later { noteFailure() }
     servedSinceFailure =
       servedSinceFailure?.adding(later.servedSinceFailure) ?? later.servedSinceFailure
-    notFound.append(later.notFound, after: earlier, pause: .success, limit: Self.maxRuns)
-    guard var line = later.lastNotFound else { return }
-    line.line = line.line.map { number in number + earlier.line }
-    lastNotFound = line
+    for more in later.refusals {
+      updateRefusals(of: more.status) { known in
+        known.append(more, after: earlier, hasFailed: hasFailed.earlier)
+      }
+    }
   }
 
   /// Whether clients keep asking for the same few paths, and none of those that failed is served again.
@@ -46,5 +58,24 @@ package struct RouteUsage: Equatable, Sendable, Codable {
       && failures.count >= Self.minRequestsPerPath && !since.sharesPath(with: failed)
   }
 
-  var isPlausible: Bool { notFound.isPlausible && (lastNotFound?.line ?? 0).isPlausibleCount }
+  var isPlausible: Bool { refusals.count <= Self.maxStatuses && refusals.allSatisfy(\.isPlausible) }
+}
+
+extension RouteUsage {
+  /// Earlier releases stored only the runs of 404s.
+  private struct Stored: Decodable {
+    var served, servedSinceFailure: RequestSpread?
+    var refusals: [RefusalRuns]?
+    var notFound: Bursts?
+    var lastNotFound: Evidence?
+  }
+
+  package init(from decoder: any Decoder) throws {
+    let stored = try Stored(from: decoder)
+    let earlier = RefusalRuns(
+      status: 404, runs: stored.notFound ?? Bursts(), lastLine: stored.lastNotFound)
+    self.init(
+      served: stored.served, servedSinceFailure: stored.servedSinceFailure,
+      refusals: stored.refusals ?? (earlier.count > 0 ? [earlier] : []))
+  }
 }

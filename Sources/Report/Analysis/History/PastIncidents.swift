@@ -93,7 +93,7 @@ struct PastIncidents {
       let isBehindFront =
         sighting.causeID != nil && stack.model.reach(of: outage.front).contains(sighting.service)
       return outage.front == sighting.front || (isReading || isBehindFront) && isUnexplained
-        || outage.isNotFound && sighting.change != nil
+        || outage.isOfRefusals && sighting.change != nil
     }
     return same.count == 1 ? same.first : nil
   }
@@ -237,7 +237,7 @@ extension Incident {
   /// Whether the logs show no reason, and its service was changed just before and has failed since.
   private func isUnexplained(after change: RecentChange) -> Bool {
     let isSilent = basis == .unknown && outage?.isOfWaiting == false && change.service == root
-    return (isSilent || outage?.isNotFound == true) && change.isCleared != true
+    return (isSilent || outage?.isOfRefusals == true) && change.isCleared != true
       && change.isFormerInDoubt != true
       && (0...HealthPolicy.repairDelay).contains(delay(after: change))
   }

@@ -175,7 +175,7 @@ final class StackTimelines {
     }
     let read = lineReader(analyses, addresses)
     let background = BackgroundErrors(in: whole, read: read)
-    let removesRoute = evidence.workspace?.difference?.removesRoute == true
+    let intended = evidence.workspace?.difference?.intendedStatuses ?? []
     for index in whole.indices.prefix(ServicePlaces.maxServices) {
       whole[index].backgroundErrors = background.groups(of: whole[index])
       timelines[index].backgroundErrors = whole[index].backgroundErrors
@@ -183,8 +183,8 @@ final class StackTimelines {
         let name = whole[index].name
         whole[index].diagnoses = evidence.history.diagnoses(of: name, behind: model.reach(of: name))
       }
-      whole[index].addLostRoutes(areIntended: removesRoute)
-      timelines[index].addLostRoutes(areIntended: removesRoute)
+      whole[index].addLostRoutes(except: intended)
+      timelines[index].addLostRoutes(except: intended)
     }
     return OutagePeriods(
       timelines, withDeletedLogs: whole, now: evidence.selection?.end ?? now,

@@ -69,9 +69,10 @@ struct FailingRoutes {
 
   private var lostRoutes: [(symptom: Symptom, line: Evidence?)] {
     LostRoute.all(in: activity).filter(\.isOpen).map { lost in
-      let line = lost.route.usage?.lastNotFound
+      let line = lost.refusals.lastLine
       var symptom = Symptom(.refusedRequests, line?.text ?? "", in: lost.requests)
       symptom.route = RouteFault(.lost, lost.outage(of: "", until: nil).state(of: ""))
+      symptom.route?.refusalStatus = lost.refusals.status
       return (symptom, line)
     }
   }

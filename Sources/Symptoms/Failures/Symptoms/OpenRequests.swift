@@ -27,7 +27,10 @@ struct OpenRequests {
   static func all(in activity: Activity, among lastErrors: [Activity.Request]) -> [OpenRequests] {
     let groups = Dictionary(grouping: lastErrors, by: \.kind).flatMap { kind, requests in
       let success = RouteHistory.lastSuccess(ofRoute: kind, in: activity)?.record ?? 0
-      let unresolved = requests.filter { request in request.record >= success }
+      let isBackToUsual = activity.routes(hash: kind).contains { $0.resumedRefusals != nil }
+      let unresolved = requests.filter { request in
+        request.record >= success && !(isBackToUsual && request.isServerError)
+      }
       return Dictionary(grouping: unresolved, by: \.isServerError).values
     }
     let recent = groups.compactMap { requests in OpenRequests(requests, in: activity) }

@@ -132,7 +132,7 @@ struct OutageOnset {
   private func newLines(among all: [Outage], _ read: OutagePeriods.LineReader) -> [Line] {
     // The server that a lost route now leads to rightly finds nothing.
     let found = newKinds(among: all) { service, kind in
-      outage.isNotFound
+      outage.isOfRefusals
         ? kind.role == .error && outage.services.contains(service.name) : kind.role.isTrouble
     }
     let likeliest = found.sorted { left, right in

@@ -191,6 +191,7 @@ package struct OutagePeriods {
     for other in own.dropFirst() {
       outage.failures.add(other.failures)
       (outage.requests, outage.gaps) = (nil, other.gaps)
+      outage.refusalStatuses.formUnion(other.refusalStatuses)
       if other.route != outage.route { outage.route = nil }
       if other.status == .ongoing { outage.status = .ongoing }
     }

@@ -20,7 +20,8 @@ package struct RouteHistory: Sendable {
 
   /// The failures from which it has not recovered; nil if it works.
   package var unresolvedFailures: Burst? {
-    guard successesInRow < partialFailure?.successesNeeded ?? 1 else { return nil }
+    guard successesInRow < partialFailure?.successesNeeded ?? 1, route.resumedRefusals == nil
+    else { return nil }
     return partialFailure?.failures ?? route.openFailures
   }
 

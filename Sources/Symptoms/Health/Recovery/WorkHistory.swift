@@ -164,6 +164,9 @@ package struct WorkHistory: Sendable {
     }
     let route = history.route
     let lastFailure = route.failures.kept.last?.last
+    if let usual = route.resumedRefusals {
+      return Attempts(lastFailure: lastFailure, lastSuccess: Moment(usual.last))
+    }
     let needed = max(history.partialFailure?.successesNeeded ?? 1, former.rate.successesNeeded)
     let missing = max(0, needed - history.successesInRow)
     let recordOfSuccess = route.lastSuccess?.record ?? 0

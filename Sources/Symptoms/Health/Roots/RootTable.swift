@@ -27,9 +27,10 @@ enum RootTable {
     .period(.logged) { $0.endedServer.flatMap($0.raisingExceptions) },
     // Redis is killed for its memory again and again.
     .period(.ended) { $0.endedServer },
-    // A proxy and its application both answer 404 to a route that they served before.
+    // A proxy and its application both answer 429 to a route that they served before.
     .period(.failedRequests) {
-      $0.outage.isNotFound ? $0.innermost(of: $0.outage.services.sorted()) ?? $0.outage.front : nil
+      $0.outage.isOfRefusals
+        ? $0.innermost(of: $0.outage.services.sorted()) ?? $0.outage.front : nil
     },
     // The application logs `cache:6379: OOM command not allowed`.
     .period(.named) { $0.namedPeer { !$0.service.isProxy } },

@@ -15,6 +15,8 @@ package struct RouteFault: Equatable, Sendable {
   package let path: String?
   /// Whether a share of its requests fails, and its successes since may be chance.
   package var isPartial: Bool = false
+  /// The status that has replaced the successes of a lost route.
+  package var refusalStatus: Int?
 
   package init(_ kind: Kind, _ phrase: String, path: String? = nil) {
     self.path = path

@@ -1,6 +1,6 @@
 import Testing
 
-/// A route that turns from 200 to 404 for all its clients is an outage.
+/// A route that turns from successes to refusals for its usual clients is an outage.
 struct LostRouteTests {
   private typealias Answer = (path: String, client: Int, status: Int)
 
@@ -39,6 +39,37 @@ struct LostRouteTests {
     for second in 0..<180 { log.request(at: second) }
     for second in 60..<100 { log.add("api-1", at: second, "WARNING Not Found: /rooms/1") }
     #expect(try log.told() == ["front was failed"])
+  }
+
+  @Test(arguments: [400, 401, 410, 429, 444])
+  func anyStatusCounts(status: Int) throws {
+    let log = log { second in [("/rooms/\(second % 5 + 1)", 1, second >= 140 ? status : 200)] }
+    let report = try log.report("--width", "200")
+    #expect(report.hasPrefix("FAULTY") && report.contains("\(status) to GET /rooms/*"), "\(report)")
+  }
+
+  /// From the second minute on, the first six requests of each minute pass.
+  private func limited(_ second: Int, until end: Int = .max) -> [Answer] {
+    [("/rooms/\(second % 5 + 1)", 1, (60..<end).contains(second) && second % 60 >= 6 ? 429 : 200)]
+  }
+
+  @Test func theFewRequestsThatALimitLetsPassAreNoRecovery() throws {
+    let log = log(until: 186) { second in limited(second) }
+    #expect(try log.told() == ["front is failed"])
+  }
+
+  @Test func aLimitThatWasLiftedIsOneOutageWithItsCount() throws {
+    let log = log(until: 240) { second in limited(second, until: 180) }
+    #expect(try log.told() == ["front was failed"])
+    #expect(try log.report("--format", "markdown").contains("108 requests failed"))
+  }
+
+  @Test func aLimitThatStopsOnlyAnAdditionalClientIsNoOutage() throws {
+    let log = log { second in
+      let flood: [Answer] = (1...4).map { id in ("/rooms/\(id)", 66, 429) }
+      return room(second, isMissing: false) + (second >= 140 ? flood : [])
+    }
+    #expect(try log.told() == [])
   }
 
   @Test func aRouteThatNeverWorkedIsNoOutage() throws {
