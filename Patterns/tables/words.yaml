@@ -297,6 +297,10 @@
 - name: command/task-words
   words: [migrate, migration, migrations, "db:migrate", seed, "db:seed", createsuperuser, initdb,
     collectstatic, createbuckets, pg_dump, mysqldump, alembic, flyway, liquibase]
+- name: service/job-stems
+  words: [init, setup, migrat, seed, creat, bootstrap, provision, config, install, build, compil, asset, static, load, fixture,
+    backup, dump, test, lint, once, copy, gen, wait, prepar, cert, permission, chown, volume, data, base, schema, flyway, liquibase,
+    pull, download, composer, npm, yarn]
 - name: command/server-words
   words: [serve, server, runserver, start, gunicorn, uvicorn, exec, daemon, worker, run,
     "start:prod"]

@@ -38,6 +38,31 @@
   words:
     - [restarting, reloading]
     - [change, changes, changed]
+# An orderly shutdown; Spring Boot shortens the name of its thread.
+- is: shutdown
+  words: [[shutdown, shutting, shutdownhook, ionshutdownhook, sigterm]]
+- is: shutdown
+  words: [[stopping], [gracefully, server, application]]
+# The first line of a script or a program, as opposed to that of one of its tasks.
+- is: programStart
+  words: [[entrypoint, startup]]
+- is: programStart
+  words:
+    - [start, starting, launching, booting]
+    - [script, container, application, app, server, service]
+- is: failedStart
+  words:
+    - [failed, unable, cannot, could]
+    - [start, initialize, initialise]
+- is: unhandled
+  words: [[unhandled, uncaught, thread, asgi, wsgi]]
+- is: retry
+  words: [[retry, retrying, retried, again, fallback, falling, instead]]
+# What a start script waits for, and then calls ready.
+- is: backingServer
+  words:
+    - [db, database, postgres, postgresql, mysql, mariadb, mongo, mongodb, redis, valkey, memcached, cache, broker, rabbitmq, kafka,
+      zookeeper, elasticsearch, opensearch, minio]
 # Lines that repeat while a program does no work.
 - is: idle
   words:

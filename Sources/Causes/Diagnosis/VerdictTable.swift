@@ -80,7 +80,7 @@ struct VerdictTable {
     let unremarkable = Set(starts.unremarkable)
     let services = diagnosis.services.filter { service in
       service.state == state && !(state == .starting && unremarkable.contains(service.name))
-        || service.basis == .exitedAlone
+        || service.basis == .exitedAlone || service.basis == .neverServed
     }
     return Array(services.prefix(3))
   }

@@ -29,6 +29,8 @@ package struct ServiceStatus: Equatable, Sendable {
     case notRunning = "not-running"
     /// A server's log ends with an exit that nothing asked for, while the other services continue.
     case exitedAlone = "exited-alone"
+    /// A server has refused every request, perhaps rightly.
+    case neverServed = "never-served"
     /// Only the period of an incident shows its fault, and no error of its own.
     case inOutage = "in-outage"
     case noSign = "no-sign"

@@ -106,6 +106,7 @@ extension SymptomFacts {
       !line.symptom.isSummary && line.symptom.kind == .line
         && (line.symptom.last == symptom.last || line.symptom.text == symptom.text)
     }
+    if let handled = lines.first(where: \.isHandled) { return handled }
     let open = lines.filter { line in line.recovery != .recovered }
     guard open.isEmpty else { return open.first { line in line.strongEvidence != nil } }
     return lines.first { line in line.strongEvidence != nil || line.symptom.isOfOwnCode }

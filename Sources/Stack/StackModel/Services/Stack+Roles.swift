@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import ComposeFile
 package import Docker
 
@@ -11,6 +12,9 @@ extension Stack {
   private static let jobWords: Set<String> = [
     "job", "migrate", "migration", "migrations", "seed", "init", "setup", "import", "restore",
   ]
+
+  /// Parts of the names of jobs, such as `createbuckets`.
+  private static let jobStems: [String] = BuiltInPatterns.words("service/job-stems")
 
   /// What speaks for a service doing its work once.
   package enum JobSign: Sendable {
@@ -64,6 +68,26 @@ extension Stack {
     // Through a YAML anchor, a job gets the health check of the server that it prepares.
     return !service.ports.isEmpty || !clients(of: service).isEmpty
       || !isNamedAsJob && (isChecked || !service.exposed.isEmpty || runsProduct)
+      || !isNamedAsJob && isExpectedToStay(service, container)
+  }
+
+  /// Whether its command is that of a worker or a server, or it is restarted or needed by others.
+  ///
+  /// Jobs are retried and depended on too, and are known by their names and their scripts.
+  private func isExpectedToStay(_ service: ComposeService, _ container: ContainerInspection) -> Bool
+  {
+    let name = service.name.lowercased()
+    guard !Self.jobStems.contains(where: name.contains) else { return false }
+    let command = service.commandWords
+    if command.contains(where: ["sh", "bash", "/bin/sh", "/bin/bash"].contains) { return false }
+    if command.contains("worker") || command.contains("sidekiq") {
+      return !command.contains("--burst")
+    }
+    let isNeeded = services.contains { client in
+      client.dependencies.contains { dependency in dependency.service == service.name }
+    }
+    let hasPolicy = !["", "no"].contains(container.restartPolicy)
+    return (isNeeded || hasPolicy) && !command.contains { word in word.hasSuffix(".sh") }
   }
 
   /// Whether a service is a database, a cache or a broker, by its image or by its clients' settings.

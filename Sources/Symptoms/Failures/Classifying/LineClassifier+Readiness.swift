@@ -1,4 +1,5 @@
 import Findings
+import Health
 import Rules
 
 extension LineClassifier {
@@ -40,8 +41,21 @@ extension LineClassifier {
   func isReady(_ message: String) -> Bool {
     let rules = library.index.messageRules(matching: message)
     let isSidePort = rules.contains { $0.role == .sidePort }
-    return rules.contains {
-      $0.role == .ready && (products.contains($0.product) || $0.isGeneral && !isSidePort)
+    return rules.contains { rule in
+      guard rule.role == .ready else { return false }
+      return products.contains(rule.product)
+        || rule.isGeneral && !isSidePort && !isAboutOtherServer(message)
+    }
+  }
+
+  /// Whether a line says that another program is ready: `PostgreSQL is ready!` in a start script.
+  private func isAboutOtherServer(_ message: String) -> Bool {
+    guard let verb = message.firstRange(of: " is ")?.lowerBound,
+      let subject = message[..<verb].split(separator: " ").last?.lowercased(),
+      WorkSign.backingServer.isIn(subject)
+    else { return false }
+    return !products.contains { product in
+      subject.hasPrefix(product) || product.hasPrefix(subject)
     }
   }
 }

@@ -64,19 +64,64 @@ extension Activity {
 
   private var finalEnd: Exit? { ends.last.flatMap { $0.record == records ? $0 : nil } }
 
-  /// Marks each exit with 137 that came while compose recreated it, or stopped a server beside it.
+  /// Marks each exit that came while its container was being stopped, whatever its status.
   package static func markingStops(in activities: [String: Activity]) -> [String: Activity] {
-    let stops = activities.values.filter(\.endsWithStop).compactMap(\.finalEnd)
+    guard activities.values.contains(where: { $0.ends.contains(where: \.isCrash) }) else {
+      return activities
+    }
+    // The lines at which other servers began to shut down, and exited.
+    let stops = activities.values.flatMap { other -> [(source: String, line: Int)] in
+      guard other.endsWithStop, let end = other.finalEnd else { return [] }
+      let shutdown = other.shutdownLines(before: end).map(\.place.line).min() ?? end.line
+      return [(end.source, shutdown), (end.source, end.line)]
+    }
     return activities.mapValues { activity in
       var stopped = activity
-      for (index, end) in activity.ends.enumerated() where end.mayBeStopTimeout {
+      for (index, end) in activity.ends.enumerated() where end.isCrash && !end.isRestarting {
         let recreation = activity.ends[..<index].suffix(1).filter { $0.text.holds("recreated") }
-        let isRequested = (recreation + (end == activity.finalEnd ? stops : [])).contains {
-          $0.source == end.source && abs($0.line - end.line) <= HealthPolicy.shutdownLines
+        let nearby =
+          recreation.map { (source: $0.source, line: $0.line) }
+          + (end == activity.finalEnd ? stops : [])
+        let isWithOthers = nearby.contains { stop in
+          stop.source == end.source && abs(stop.line - end.line) <= HealthPolicy.shutdownLines
         }
-        if isRequested { stopped.ends[index].isStopTimeout = true }
+        if activity.wasShuttingDown(at: end) || end.mayBeStopTimeout && isWithOthers {
+          stopped.ends[index].isStopTimeout = true
+        }
       }
       return stopped
+    }
+  }
+
+  /// A program also shuts down after an error of its own, but then nobody kills it.
+  private func wasShuttingDown(at end: Exit) -> Bool {
+    shutdownLines(before: end).contains { line in
+      guard end.record - line.place.record <= HealthPolicy.shutdownLines else { return false }
+      let followsError = errors.all.contains { group in
+        !group.key.isWarning
+          && (0..<HealthPolicy.lastRecords).contains(line.place.record - group.last.record)
+      }
+      let isRequested = WorkSign.stopRequest.isIn(line.text) && !WorkSign.reload.isIn(line.text)
+      return !followsError && (isRequested || end.mayBeStopTimeout)
+    }
+  }
+
+  /// The lines in which a run says that it shuts down, after it was last ready or answered a request.
+  private func shutdownLines(before end: Exit) -> [(place: Occurrence, text: String)] {
+    let previous = ends.last { other in other.record < end.record }?.record ?? 0
+    let ready = lines.kinds(of: [.ready, .start]).flatMap(\.bursts.kept).map(\.last.record)
+    let signsOfLife = (ready + lastRequests.successes.map(\.record)).filter { record in
+      previous < record && record <= end.record
+    }
+    // The settings that a start prints mention the shutdown too.
+    guard let alive = signsOfLife.max() else { return [] }
+    return kinds.compactMap { kind in
+      let places = kind.bursts.kept.flatMap { burst in [burst.first, burst.last] }
+      let text = kind.first.excerpt.words.written
+      guard let place = places.first(where: { alive < $0.record && $0.record <= end.record }),
+        WorkSign.shutdown.isIn(text) || WorkSign.stopRequest.isIn(text)
+      else { return nil }
+      return (place, text)
     }
   }
 }

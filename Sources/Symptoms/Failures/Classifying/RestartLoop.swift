@@ -12,7 +12,7 @@ enum RestartLoop {
   static func line(of activity: Activity, isEngineKnown: Bool, _ classifier: LineClassifier)
     -> CandidateLine?
   {
-    (activity.readyLines + activity.suspects).first { line in
+    (activity.readyLines + activity.suspects + openingLines(of: activity)).first { line in
       if isSupervisorRestart(line), activity.records - line.last <= HealthPolicy.recordsAfterExit {
         return true
       }
@@ -29,6 +29,14 @@ enum RestartLoop {
       return run > 1 && activity.records - line.last <= 2 * run
         && haveRunsEndedBadly(startingWith: line, in: activity, classifier)
     }
+  }
+
+  /// The first lines that announce a start without a keyword, such as the heading of a script.
+  private static func openingLines(of activity: Activity) -> [CandidateLine] {
+    activity.lines.kinds(of: [.other]).filter { kind in
+      kind.first.place.record <= HealthPolicy.firstRecords && kind.role != .debug
+        && WorkSign.programStart.isIn(kind.text)
+    }.map { kind in CandidateLine(kind, of: activity.lines) }
   }
 
   /// Whether the runs crashed, as opposed to being stopped or restarted by hand.
@@ -105,8 +113,10 @@ enum RestartLoop {
     // A name such as `started_at` announces nothing.
     let text = text.lowercased().split(separator: " ").filter { !$0.contains("_") }.joined(
       separator: " ")
-    return ["starting", "started", "version", "boot", "initiali", "launch"].contains {
-      text.contains($0)
-    } && !["request", " get ", " post ", "http/1"].contains { text.contains($0) }
+    let hasStartWord =
+      ["starting", "started", "version", "boot", "initiali", "launch"].contains(
+        where: text.contains)
+      || WorkSign.programStart.isIn(text)
+    return hasStartWord && !["request", " get ", " post ", "http/1"].contains { text.contains($0) }
   }
 }

@@ -174,6 +174,13 @@ package struct LogAnalysis: Sendable {
     return !isAnyRefusedInSeries && routes.map(\.successes).reduce(0, +) > group.count
   }
 
+  /// Python prints the frames from the one that has caught an exception.
+  private static func beginsInApplication(_ trace: String) -> Bool {
+    guard let start = trace.firstRange(of: "  File \"")?.upperBound else { return false }
+    let frame = trace[start...].prefix { character in character != "\n" }
+    return !["-packages/", "/lib/python", "<module>"].contains { part in frame.contains(part) }
+  }
+
   private func symptom(of line: ClassifiedLine, in activity: Activity, _ scans: PathScans)
     -> Symptom
   {
@@ -189,6 +196,7 @@ package struct LogAnalysis: Sendable {
     symptom.mayBeReason = line.candidate.level == .unknown && line.score >= LineRanking.minScore
     symptom.isOfRefusal = Self.isOfRefusal(symptom, in: activity, scans)
     symptom.isException = line.isException
+    symptom.isCaughtByApplication = Self.beginsInApplication(line.candidate.messageText)
     symptom.hasAdvice = line.knownClass != nil && line.advice?.isCatchAll == false
     symptom.namesLoopback = ["localhost:", "127.0.0.1:"].contains {
       line.candidate.messageText.contains($0)

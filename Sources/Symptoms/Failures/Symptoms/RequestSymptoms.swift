@@ -45,8 +45,9 @@ struct RequestSymptoms {
     let needed = othersSucceed ? HealthPolicy.minRequestFailures : 1
     add(.failedRequests, failed.filter { requests in requests.attempts >= needed })
     // A scanner requests each path once.
+    let attempts = activity.turnsAllAway ? 1 : HealthPolicy.minRepeats
     let refused = open.filter { requests in
-      !requests.isServerError && requests.attempts >= HealthPolicy.minRepeats
+      !requests.isServerError && requests.attempts >= attempts
         && (successes.isEmpty || !Self.isUnsolicited(requests.route))
     }
     add(.refusedRequests, refused)

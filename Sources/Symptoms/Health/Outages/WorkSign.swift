@@ -20,6 +20,16 @@ package enum WorkSign: String {
   case stop
   /// It was told to end, from outside.
   case stopRequest
+  /// It is shutting down in an orderly way.
+  case shutdown
+  /// A script or a program begins to run.
+  case programStart
+  /// A part of the program did not start; something is tried again, or in another way.
+  case failedStart, retry
+  /// A start script has found its database, cache or broker, whose name precedes `is ready`.
+  case backingServer
+  /// No code of the application has caught an exception.
+  case unhandled
   /// The route answers only when it has news, as a long poll does.
   case heldOpen
   /// The program waits, retries, starts or ends, so the line reports no work.

@@ -66,6 +66,7 @@ struct Reason {
     if facts.container?.wasOutOfMemory == true, status == 137 {
       return "killed at its memory limit"
     }
+    if status == 0, facts.timeline.hasDiedOfError { return "exit status 0 after a fatal error" }
     return status.map { "exit status \($0)" }
   }
 
@@ -89,6 +90,15 @@ struct Reason {
     Reason("has exited, and its log does not show why", since: facts.timeline.log.end.time)
   }
 
+  static func neverServed(_ facts: ServiceFacts) -> Reason {
+    let refusals = facts.timeline.activity.soleRefusals
+    let count = refusals.map(\.count).reduce(0, +)
+    let statuses = Set(refusals.map(\.status)).sorted().map(String.init).joined(separator: " or ")
+    return Reason(
+      "has logged no successful request: \(count.counting("request")) got \(statuses)",
+      since: refusals.compactMap(\.first).min())
+  }
+
   static func probe(_ facts: ServiceFacts) -> Reason {
     Reason("fails its health check", since: facts.container?.probeFailsSince)
   }
@@ -108,6 +118,9 @@ struct Reason {
   static func symptom(_ facts: ServiceFacts) -> Reason {
     let requests = facts.symptoms(.current).first { $0.kind != .line }
     guard let symptom = requests ?? facts.leadingSymptom else { return Reason("logs errors") }
+    if requests == nil, symptom.isMixedRefusals, facts.timeline.hasOnlyRefused {
+      return neverServed(facts)
+    }
     let what =
       switch symptom.level {
       case .note: "a possible problem"

@@ -77,6 +77,8 @@ enum ServiceTable {
     Row("just-started", (.starting, Reason.justStarted)) { $0.runStart == .young },
     // In pasted logs, a development server exits with 0 because its standard input is closed.
     Row(.exitedAlone, (.unknown, Reason.exitedAlone)) { $0.hasExitedAlone },
+    // A server has had five requests, and has answered each with 404.
+    Row(.neverServed, (.unknown, Reason.neverServed)) { $0.timeline.hasOnlyRefused },
     // A database logged 16 refused logins, and none since the repair.
     Row("works-again", (.recovered, Reason.recovered)) { $0.works && $0.pastTrouble != nil },
     // The container runs, or the log has `Ready to accept connections`.

@@ -113,6 +113,11 @@ extension SymptomFacts {
     service.symptoms.contains { error in error.isOfOwnCode && error.last.isBeside(symptom.last) }
   }
 
+  /// Whether the present run has lately refused requests, and the service has never served one.
+  var turnsAllAway: Bool {
+    service.hasOnlyRefused && service.activity.turnsAllAway && !isOld && !isRestartedSince
+  }
+
   /// Whether refusals have taken the place of the successes, since they began or lately.
   var refusesMostRequests: Bool {
     // A client that logs only its failures shows no success even when all is well.

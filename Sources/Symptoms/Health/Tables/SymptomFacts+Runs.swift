@@ -136,7 +136,22 @@ extension SymptomFacts {
     let lacksModule = symptom.failureClass == .moduleMissing && symptom.isSeries
     let isOfOnlyStart = isError && isBeforeReady && log.starts == 1 && successesSince == 0
     return symptom.failureClass == .listensElsewhere
-      || (isOfOnlyStart && (isWrongAddress || lacksModule))
+      || (isOfOnlyStart && (isWrongAddress || lacksModule || isFailedPartOfStart))
+  }
+
+  /// Whether a part of the program gave up with an exception, for which no peer is to blame.
+  private var isFailedPartOfStart: Bool {
+    guard symptom.isException, !symptom.isAboutPeer, !symptom.isRoutine, symptom.count == 1 else {
+      return false
+    }
+    let retries = service.activity.kinds.contains { kind in
+      kind.end >= symptom.last.record && WorkSign.retry.isIn(kind.text)
+    }
+    return !retries
+      && service.symptoms.contains { other in
+        (0...1).contains(symptom.last.record - other.last.record)
+          && WorkSign.failedStart.isIn(other.text)
+      }
   }
 
   /// Whether it came only once the service, or else the stack around it, had been told to stop.

@@ -56,6 +56,12 @@ enum SymptomTable {
     Row("ended-by-rule", .past) { facts in facts.symptom.isEnded && !facts.isOnSchedule },
     // `Parse error in /conf/web.xml at line 7`; the server starts without that part.
     Row("rejects-setting", .current, when: \.isOpenSettingError),
+    // A page catches and logs a `ValueError`, and gets 200.
+    Row("handled", .background) { facts in !facts.symptom.isSeries && facts.isHandled },
+    // The same at each request; only its result can show whether the page works.
+    Row("handled-each-time", .unconfirmed) { facts in
+      facts.goesOn && !facts.isRestartedSince && !facts.isOutweighed && facts.isHandled
+    },
   ]
 
   /// These decide all strong evidence, so that no other row can dismiss it.
@@ -124,6 +130,10 @@ enum SymptomTable {
     // `"POST /items HTTP/1.1" 502` twice, among many successes.
     Row("few-requests", .background) { facts in
       facts.symptom.isRequests && !facts.symptom.isMixedRefusals && !facts.failsEnoughRequests
+    },
+    // A proxy has answered each of its three requests with 444.
+    Row("only-refusals", .unconfirmed) { facts in
+      facts.symptom.isMixedRefusals && facts.turnsAllAway && !facts.refusesMostRequests
     },
     // A 404 now and then, among many successes.
     Row("few-refusals", .background) { facts in

@@ -22,7 +22,7 @@ package struct ServiceRuns: Sendable {
     }
     switch container.phase {
     case .startFailed, .restarting: return true
-    case .exited: return container.exitCode != 0 && !container.wasStopped
+    case .exited: return container.exitCode != 0 && !container.wasStopped || service.hasDiedOfError
     default: return log.loopStarts != nil || container.isRestartedAfterCrash && !hasGotFurther
     }
   }

@@ -73,7 +73,7 @@ package struct ServiceTimeline: Equatable, Sendable {
   package var readyLines: [Burst] = []
   /// The times of the failures at which earlier reports first found a cause in it or behind it.
   package var diagnoses: [Timestamp] = []
-  /// The periods in which a route that it had served got only 404.
+  /// The periods in which it refused most requests of a route that it had served.
   package var lostRoutes: [Outage] = []
   /// The routes of health checks and scrapes.
   package var probeRoutes: Set<String> = []
@@ -174,7 +174,29 @@ package struct ServiceTimeline: Equatable, Sendable {
   }
 
   /// Whether it exited with status 0 and is not a server.
-  var isFinishedJob: Bool { container?.hasFinished == true && !isServer && !isMeantToRun }
+  var isFinishedJob: Bool {
+    container?.hasFinished == true && !isServer && !isMeantToRun && !hasDiedOfError
+  }
+
+  /// Whether it exited by itself with status 0, and a fatal error was the last thing that it did.
+  var hasDiedOfError: Bool {
+    guard let container, container.hasFinished else { return false }
+    let start = container.lastCrash?.start
+    return symptoms.contains { symptom in
+      guard symptom.kind == .gaveUp || mayDie(of: symptom) && !symptom.isRoutine,
+        log.end.record - symptom.last.record < HealthPolicy.lastRecords
+      else { return false }
+      // A script that waits for its database has survived each earlier `FATAL`.
+      let occurrences = symptom.recent.isEmpty ? [symptom.last] : symptom.recent
+      let inLastRun = occurrences.count { moment in
+        start.flatMap { moment.time?.seconds(since: $0) } ?? 0 >= -HealthPolicy.sameEvent
+      }
+      let farewells = activity.lines.tail.count { line in
+        line.place.record > symptom.last.record && WorkSign.stop.isIn(line.excerpt.words.message)
+      }
+      return inLastRun == 1 && ordinaryRecords(after: symptom.last.record) <= farewells
+    }
+  }
 
   /// Whether a ready line, a success, or work since a restart shows that the present run works.
   var hasServed: Bool {

@@ -70,6 +70,8 @@ package struct Symptom: Equatable, Sendable {
   package var isRoutine = false
   /// Its record names an exception: `KeyError: 'x'`.
   package var isException = false
+  /// Its traceback begins in application code, which has therefore caught the exception.
+  package var isCaughtByApplication = false
   /// It has no level, but hints and names rank it like the reason of a failure.
   package var mayBeReason = false
   /// A rule marks even a single occurrence as a fault.

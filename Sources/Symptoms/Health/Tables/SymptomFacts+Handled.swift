@@ -1,0 +1,46 @@
+import Findings
+
+/// Exceptions that an application has caught and logged, in requests that then succeeded.
+extension SymptomFacts {
+  /// Whether each of its last occurrences came in a request that succeeded all the same.
+  ///
+  /// A known failure stays one, whatever the application answers.
+  var isHandled: Bool {
+    guard symptom.kind == .line, symptom.isException, level == .error, !hasCrashed, !namesJob,
+      !symptom.isKnownFault, [nil, .programBug].contains(symptom.failureClass),
+      let error = symptom.group?.error,
+      !(error.outer + [error.message]).contains(where: WorkSign.unhandled.isIn)
+    else { return false }
+    let occurrences = symptom.recent.suffix(HealthPolicy.minRepeats) + [symptom.last]
+    guard service.activity.requests == 0 else {
+      return occurrences.allSatisfy(isAnsweredInOwnLog)
+    }
+    // Many application servers log no requests, and leave that to their proxy.
+    return stack.services.contains { client in
+      client.isProxy && (client.isLogOnly || client.dependencies.contains(service.name))
+        && occurrences.allSatisfy { moment in isAnswered(at: moment, by: client.activity) }
+    }
+  }
+
+  private func isAnsweredInOwnLog(_ moment: Moment) -> Bool {
+    let requests = service.activity.lastRequests.all
+    guard let next = requests.first(where: { request in request.record > moment.record }),
+      next.record - moment.record <= HealthPolicy.minRepeats
+    else { return false }
+    return isAnswered(at: moment, by: service.activity, among: [next])
+  }
+
+  /// On a busy server, any error lies near some request by chance, so the request must be the only one.
+  private func isAnswered(
+    at moment: Moment, by activity: Activity, among untimed: [Activity.Request] = []
+  ) -> Bool {
+    let near = activity.lastRequests.all.filter { request in
+      abs(seconds(from: moment.time, to: request.time) ?? .infinity) <= HealthPolicy.sameAttempt
+    }
+    let requests = moment.time == nil ? untimed : near
+    guard requests.count == 1, requests[0].isSuccess else { return false }
+    // JSON-RPC and GraphQL answer a failed call with 200, too.
+    return symptom.isCaughtByApplication
+      || activity.routes(hash: requests[0].kind).first?.text.hasPrefix("GET ") == true
+  }
+}
