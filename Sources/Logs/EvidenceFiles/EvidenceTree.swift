@@ -167,9 +167,11 @@ package struct EvidenceTree: Sendable {
   private mutating func addTar(
     _ location: EvidenceEntry.Location, _ path: String, inside: String, _ nesting: Nesting
   ) throws(LogStreamError) {
-    let isPacked = if case .unpacked = location { true } else { false }
+    let maxBytes: Int? = if case .unpacked(_, _, let limit) = location { limit } else { nil }
+    let isPacked = maxBytes != nil
     let listing = TarListing(
-      try location.open(), limit: limits.entries - entries.count, keepsHeads: isPacked)
+      try location.open(), limit: limits.entries - entries.count, keepsHeads: isPacked,
+      maxBytes: maxBytes ?? .max)
     if let damage = listing.damage { skip(path, damage) }
     for var entry in listing.skipped {
       entry.path = inside + entry.path

@@ -50,7 +50,7 @@ package final class ProgramSource: ByteSource {
       case .bytes(let count):
         total += count
         guard total > limit else { return count }
-        throw LogStreamError("unpacks to more than \(limit) bytes, too many for a log")
+        throw LogStreamError(exceeding: limit)
       case .end:
         child.wait(timeout: .seconds(60))
         if let failure = feed?.failure { throw failure }
@@ -74,5 +74,11 @@ private final class Feed {
     let chunk = source.readableBytes(limit: 1 << 16)
     failure = chunk.failure
     return chunk.bytes
+  }
+}
+
+extension LogStreamError {
+  init(exceeding limit: Int) {
+    self.init("unpacks to more than \(limit) bytes, too many for a log")
   }
 }

@@ -21,13 +21,17 @@ struct TarListing {
   /// Why the listing ends before the archive does.
   private(set) var damage: String?
 
+  /// The most bytes that the archive may unpack to.
+  private let maxBytes: Int
+
   /// The size limit of an extended header.
   private static let maxHeaderBytes = 1 << 20
 
   /// Lists what `source` gives; at most `limit` members.
   ///
   /// The first bytes of members are kept where `keepsHeads`. What was listed before a fault stays.
-  init(_ source: any ByteSource, limit: Int, keepsHeads: Bool) {
+  init(_ source: any ByteSource, limit: Int, keepsHeads: Bool, maxBytes: Int = .max) {
+    self.maxBytes = maxBytes
     do {
       damage = try readMembers(source, limit: limit, keepsHeads: keepsHeads)
     } catch {
@@ -56,6 +60,7 @@ struct TarListing {
       guard size >= 0, size < Int.max / 2 - position else {
         return "impossible size at offset \(position - TarHeader.size)"
       }
+      guard position + size <= maxBytes else { return LogStreamError(exceeding: maxBytes).reason }
       let padded = (size + TarHeader.size - 1) / TarHeader.size * TarHeader.size
       var done = 0
       if entry.kind == UInt8(ascii: "L") || entry.kind == UInt8(ascii: "x") {

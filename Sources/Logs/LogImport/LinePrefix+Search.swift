@@ -9,6 +9,10 @@ extension LinePrefix {
     if lines.count(where: { LinePrefix.time.end(in: $0) != nil }) * 10 >= lines.count * 8 {
       return .time
     }
+    let logged = lines.filter { !isAnnouncement($0) }
+    let isAnnounced = logged.count < lines.count
+    let ofPods = logged.count { isAnnounced ? pod.end(in: $0) != nil : hasGeneratedPod($0) }
+    if ofPods > 0, ofPods * 10 >= logged.count * 8 { return .pod }
     let recordStarts = lines.count { LogStart.matches($0) }
     guard recordStarts * 5 <= lines.count else { return nil }
     if isNumbered(lines) { return .number }

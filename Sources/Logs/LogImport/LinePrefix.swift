@@ -74,10 +74,32 @@ enum LinePrefix: Sendable, Equatable {
     return (0..<at, isNumbered ? end + 1 : at + 1)
   }
 
-  /// `pod container text`, `[pod container] text`, `[pod] text`.
+  /// Whether it is stern's line on a container that it starts or stops following: `+ pod › api`.
+  static func isAnnouncement(_ line: ByteText) -> Bool {
+    (line.hasPrefix("+ ") || line.hasPrefix("- ")) && line.count < 600
+      && line.contains(" \u{203A} ") && (3...4).contains(line.count(of: " "))
+  }
+
+  /// Whether the line begins with a pod whose name Kubernetes has made up.
+  static func hasGeneratedPod(_ line: ByteText) -> Bool {
+    podNames(line).flatMap { PodName.workload(of: line[$0.name].prefix(before: " ").string) } != nil
+  }
+
+  /// The offset of the pod, which follows a namespace if stern shows several.
+  private static func podStart(_ line: ByteText) -> Int {
+    let blank = line.end(from: 0, while: isNameByte)
+    let end = line.end(from: blank + 1, while: isNameByte)
+    guard line.hasPrefix(" ", at: blank), line[blank..<end].contains("-"),
+      line.hasPrefix(" ", at: end), !isPod(line[0..<blank].string),
+      PodName.workload(of: line[(blank + 1)..<end].string) != nil
+    else { return 0 }
+    return blank + 1
+  }
+
+  /// `pod container text`, `namespace pod container text`, `[pod container] text`, `[pod] text`.
   private static func podNames(_ line: ByteText) -> Named? {
     let isBracketed = line.byte(0) == UInt8(ascii: "[")
-    let start = isBracketed ? 1 : 0
+    let start = isBracketed ? 1 : podStart(line)
     var at = start
     while isNameByte(line.byte(at)) { at += 1 }
     guard at > start, line.byte(start).isLetter, !isBracketed || isPod(line[start..<at].string)
@@ -95,8 +117,8 @@ enum LinePrefix: Sendable, Equatable {
       guard line.byte(at) == UInt8(ascii: "]") else { return nil }
       at += 1
     }
-    guard line.byte(at) == UInt8(ascii: " ") else { return nil }
-    return (start..<end, at + 1)
+    guard line.byte(at) == UInt8(ascii: " ") || at == line.count else { return nil }
+    return (start..<end, min(line.count, at + 1))
   }
 
   /// Whether a name ends as Kubernetes ends that of a pod: `web-0`, `web-7d9f8b6c5d-x2k4q`.

@@ -6,6 +6,7 @@ struct UnprefixedLines: LineRewriter {
   let prefix: LinePrefix
 
   func take(_ line: ByteText, _ number: Int, to output: RewrittenLines) {
+    if prefix == .pod, LinePrefix.isAnnouncement(line) { return }
     guard let end = prefix.end(in: line) else {
       // Editors cut the blank behind the mark of an empty line.
       let isEmpty = if case .same(let bytes) = prefix { line.count < bytes.count } else { false }

@@ -47,6 +47,7 @@ package final class LogReader {
   /// The number of consecutive lines with a compose prefix, while the source is not known to have
   /// any.
   @exclusivity(unchecked) private var composeStreak = 0
+  private var leadingNULs = 0
   private var nextIdleCheck = ContinuousClock.now
 
   package init(options: Options = Options()) {
@@ -169,6 +170,7 @@ package final class LogReader {
 
   /// Detects the format as soon as enough bytes have arrived.
   private func sniff(atEnd: Bool) -> SniffedFormat? {
+    guard skipLeadingNULs(atEnd: atEnd) else { return nil }
     let head = framer.unread
     guard atEnd || options.isLive || head.count >= FormatSniffer.window else { return nil }
     if options.isLive, !atEnd, head.firstIndex(of: UInt8(ascii: "\n")) == nil { return nil }
@@ -181,6 +183,22 @@ package final class LogReader {
     if let refusal = found.refusal { intake.tally.refusal = refusal }
     intake.hasDetails = found.hasDetails
     return found
+  }
+
+  private static let nulDamage = "NUL bytes"
+
+  /// Skips the hole that a truncation has left before the first line; false until it has ended.
+  private func skipLeadingNULs(atEnd: Bool) -> Bool {
+    let head = framer.unread
+    let length = head.end(from: 0) { $0 == 0 }
+    guard leadingNULs > 0 || head[0..<length].nulRun() != nil else { return true }
+    framer.skip(length)
+    leadingNULs += length
+    guard atEnd || length < head.count else { return false }
+    intake.tally.nulBytes += leadingNULs
+    intake.tally.addDamage(offset: framer.offset - leadingNULs, length: leadingNULs, Self.nulDamage)
+    leadingNULs = 0
+    return true
   }
 
   // MARK: Lines
@@ -210,8 +228,15 @@ package final class LogReader {
       intake.tally.cutLines += 1
       intake.tally.cutBytes += line.cut
     }
+    if line.text.byte(0) == 0, !line.text.isEmpty {
+      let length = line.text.end(from: 0) { $0 == 0 }
+      intake.tally.nulBytes += length
+      intake.damage(line, 0..<length, Self.nulDamage)
+      guard length < line.text.count else { return }
+      (line.text, line.offset) = (line.text.dropping(length), line.offset + length)
+    }
     if let wrapper = format?.wrapper, intake.acceptWrapped(line, wrapper, body) { return }
-    if JSONFileLine.looksLikeOne(line.text) || line.text.byte(0) == 0 {
+    if JSONFileLine.looksLikeOne(line.text) || line.text.isEmpty {
       composeStreak = 0
       intake.acceptJSONFile(line, body)
     } else if let prefix = composePrefix(line.text) {

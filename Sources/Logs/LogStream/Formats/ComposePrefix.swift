@@ -68,18 +68,13 @@ package struct ComposePrefix {
       || byte == UInt8(ascii: ".") || byte == UInt8(ascii: "@")
   }
 
-  /// Skips colours and the erasing of a line, `ESC [ … m` and `ESC [ … K`; only `ESC[0m` and `ESC[m` when `resetOnly`.
+  /// Skips terminal codes; only `ESC[0m` and `ESC[m` when `resetOnly`.
   private static func skipEscapes(_ line: ByteText, from start: Int, resetOnly: Bool = false) -> Int
   {
     var at = start
-    while line.byte(at) == 0x1B, line.byte(at + 1) == UInt8(ascii: "[") {
-      var end = at + 2
-      while line.byte(end).isDigit || line.byte(end) == UInt8(ascii: ";") { end += 1 }
-      guard line.byte(end) == UInt8(ascii: "m") || line.byte(end) == UInt8(ascii: "K") else {
-        break
-      }
-      if resetOnly, !(line.hasPrefix("0m", at: at + 2) || end == at + 2) { break }
-      at = end + 1
+    while line.byte(at) == 0x1B {
+      if resetOnly, !line.hasPrefix("[0m", at: at + 1), !line.hasPrefix("[m", at: at + 1) { break }
+      at = TerminalCodes.end(of: line, at: at)
       if resetOnly { break }
     }
     return at

@@ -34,7 +34,7 @@ package enum FormatSniffer {
     var at = format.markLength
     while at < bytes.count {
       let end = bytes.firstIndex(of: UInt8(ascii: "\n"), from: at) ?? bytes.count
-      lines.add(bytes[at..<end])
+      lines.add(bytes[bytes.end(from: at) { $0 == 0 }..<end])
       at = end + 1
     }
     format.hasComposePrefix = lines.isCompose
@@ -62,7 +62,9 @@ package enum FormatSniffer {
     let count = min(bytes.count, 4096)
     for at in 0..<count {
       let byte = bytes.byte(at)
-      if byte < 0x20, byte != 0x0A, byte != 0x0D, byte != 0x09, byte != 0x1B, byte != 0 {
+      if byte < 0x20, byte != 0x0A, byte != 0x0D, byte != 0x09, byte != 0x1B, byte != 0,
+        byte != 0x08
+      {
         control += 1
       }
     }

@@ -116,10 +116,24 @@ final class LineIntake {
     }
     if pieces.origin == nil { pieces.origin = origin }
     pieces.pieceCount += 1
+    if pieces.bytes.count + text.count > LineFramer.lineLimit {
+      releaseFrames(of: pieces, container, body)
+    }
     let room = max(0, LineFramer.lineLimit - pieces.bytes.count)
     pieces.bytes.append(text[0..<room])
     tally.cutRecordBytes += max(0, text.count - room)
     if isLast { releasePieces(container, origin.stream, body) }
+  }
+
+  /// Makes room in a line that a progress bar keeps redrawing.
+  private func releaseFrames(
+    of pieces: PartialLine, _ container: ContainerLines, _ body: (Record) -> Void
+  ) {
+    let recent = max(0, pieces.bytes.count - EngineStamp.pieceSize)
+    guard let origin = pieces.origin, let end = pieces.bytes.text.firstIndex(of: 0x0D, from: recent)
+    else { return }
+    acceptLine(pieces.bytes.text[0..<end], origin, container, body)
+    pieces.bytes.removeFirst(end)
   }
 
   private func releasePieces(
@@ -216,18 +230,41 @@ final class LineIntake {
     return range.upperBound + 1
   }
 
-  /// Accepts a whole line of the application, and strips a carriage return and terminal codes.
+  /// Accepts a whole line of the application, without its terminal codes and replaced frames.
   func acceptLine(
     _ text: ByteText, _ origin: LineOrigin, _ container: ContainerLines, _ body: (Record) -> Void
   ) {
-    var text = text.dropping(last: "\r")
-    let isPlain = text.isPlainASCII
-    if !isPlain, !text.isUTF8 { tally.invalidLines += 1 }
-    if !isPlain, text.firstIndex(of: 0x1B) != nil {
-      plainText.removeAll()
-      TerminalCodes.append(text, to: plainText)
-      text = plainText.text
+    let text = text.dropping(last: "\r")
+    if text.isPlainASCII {
+      acceptPlain(text, origin, container, body)
+    } else {
+      acceptUnusual(text, origin, container, body)
     }
+  }
+
+  @inline(never)
+  private func acceptUnusual(
+    _ text: ByteText, _ origin: LineOrigin, _ container: ContainerLines, _ body: (Record) -> Void
+  ) {
+    if !text.isUTF8 { tally.invalidLines += 1 }
+    guard TerminalCodes.occur(in: text) else { return acceptPlain(text, origin, container, body) }
+    plainText.removeAll()
+    TerminalCodes.apply(in: text, to: plainText)
+    let skipped = plainText.text.forEachPartBetweenNULRuns { part in
+      // Whoever keeps lines apart finds them by their numbers.
+      var lines: [ByteText] = []
+      RedrawnLine.forEachLine(of: part) { lines.append($0) }
+      for line in lines.suffix(keepsLinesApart ? 1 : .max) {
+        acceptPlain(line, origin, container, body)
+      }
+    }
+    tally.nulBytes += skipped
+  }
+
+  @inline(__always)
+  private func acceptPlain(
+    _ text: ByteText, _ origin: LineOrigin, _ container: ContainerLines, _ body: (Record) -> Void
+  ) {
     if keepsLinesApart {
       body(
         Record(

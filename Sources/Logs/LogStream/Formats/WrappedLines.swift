@@ -3,12 +3,6 @@ extension LineIntake {
   /// Accepts a line of the json-file driver, and recovers intact entries after damage.
   func acceptJSONFile(_ line: FramedLine, _ body: (Record) -> Void) {
     var start = 0
-    while line.text.byte(start) == 0, start < line.text.count { start += 1 }
-    if start > 0 {
-      tally.nulBytes += start
-      damage(line, 0..<start, "NUL bytes")
-      guard start < line.text.count else { return }
-    }
     while true {
       let rest = line.text.dropping(start)
       if let entry = JSONFileLine.parse(rest) {

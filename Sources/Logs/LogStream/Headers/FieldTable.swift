@@ -35,7 +35,7 @@ final class FieldTable {
     return RecordFields(of: text, in: storage, self)
   }
 
-  /// The decoded value of a field, valid until the next text is read.
+  /// The decoded value of a field without terminal codes, valid until the next text is read.
   func decode(_ raw: ByteText, of index: Int) -> ByteText {
     for entry in decodedFields where entry.field == index {
       return decoded.text[entry.start..<entry.end]
@@ -44,6 +44,7 @@ final class FieldTable {
     if decodedFields.isEmpty { decoded.reserve(fields.text.count + 2 * ByteVector.scalarCount) }
     let start = decoded.count
     Unescaping.append(raw, to: decoded)
+    TerminalCodes.remove(from: decoded, after: start)
     decodedFields.append((index, start, decoded.count))
     return decoded.text[start..<decoded.count]
   }

@@ -123,7 +123,7 @@ package enum InstantParser {
   }
 
   /// Parses a Unix time in seconds, milliseconds, microseconds or nanoseconds, by its magnitude:
-  /// `1795392000.25`, `1795392000123`.
+  /// `1795392000.25`, `1795392000123`, `1.795392e+09`.
   package static func epoch(_ text: ByteText) -> Int64? {
     var whole: Int64 = 0
     var at = 0
@@ -134,7 +134,7 @@ package enum InstantParser {
       whole = sum
       at += 1
     }
-    guard at >= 9 else { return nil }
+    guard at >= 9 else { return at == 1 ? epoch(withExponent: text) : nil }
     var fraction: Int64 = 0
     if text.byte(at) == UInt8(ascii: ".") {
       let (value, end) = self.fraction(text, at: at + 1)
@@ -153,6 +153,20 @@ package enum InstantParser {
     let (sum, overSum) = value.addingReportingOverflow(
       unit >= 1_000_000 ? fraction / (1_000_000_000 / unit) : 0)
     return over || overSum ? nil : sum
+  }
+
+  /// Moves the point by the exponent, since a `Double` would change the last digits.
+  private static func epoch(withExponent text: ByteText) -> Int64? {
+    let mark = text.end(from: 2, while: \.isDigit)
+    let digits = text.dropping(mark + (text.hasPrefix("+", at: mark + 1) ? 2 : 1))
+    guard text.hasPrefix(".", at: 1), text.byte(mark) | 0x20 == UInt8(ascii: "e"), mark < 40,
+      (1...2).contains(digits.count), let exponent = number(digits, 0, digits.count),
+      (8...18).contains(exponent)
+    else { return nil }
+    var plain = [text.byte(0)] + text[2..<mark].array
+    plain += repeatElement(UInt8(ascii: "0"), count: max(0, exponent + 2 - plain.count))
+    plain.insert(UInt8(ascii: "."), at: exponent + 1)
+    return plain.withByteText { epoch($0) }
   }
 
   /// A time of day.

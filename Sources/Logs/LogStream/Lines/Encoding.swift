@@ -6,12 +6,14 @@ extension ByteText {
 
   package var isASCII: Bool { withBytes { $0.reduce(0, |) < 0x80 } }
 
-  /// Whether it is ASCII without a terminal's escape character, as nearly all lines are.
+  /// Whether it is ASCII without a control character but tabs, as nearly all lines are.
   var isPlainASCII: Bool {
     let other = firstIndex {
-      ($0.vector() .>= ByteVector(repeating: 0x80)) .| $0.matches(0x1B)
+      // As signed numbers, the bytes beyond ASCII are below the blank too.
+      ($0.loadUnaligned(as: SIMD16<Int8>.self) .< SIMD16<Int8>(repeating: 0x20))
+        .& .!$0.matches(0x09)
     } passes: {
-      byte($0) >= 0x80 || byte($0) == 0x1B
+      Int8(truncatingIfNeeded: byte($0)) < 0x20 && byte($0) != 0x09
     }
     return other == nil
   }

@@ -13,7 +13,8 @@ package struct FramedLine {
 
 /// Splits chunks of any size into lines, with bounded memory.
 ///
-/// A line longer than `lineLimit` is emitted once, truncated to that length.
+/// A line longer than `lineLimit` is emitted once, truncated to that length. Its end is kept too
+/// if that is a text of its own: the last frames of a progress bar, or what follows a run of NUL.
 package struct LineFramer {
   package static let lineLimit = 1 << 20
 
@@ -27,6 +28,9 @@ package struct LineFramer {
   /// Bytes of the present over-long line that were dropped so far.
   private var dropped = 0
   private let limit: Int
+  private let shortened = ByteStore()
+  /// How much of the end of an over-long line is looked at.
+  private var endLength: Int { min(8 << 10, limit / 2) }
 
   package init(lineLimit: Int = LineFramer.lineLimit) {
     limit = lineLimit
@@ -56,12 +60,13 @@ package struct LineFramer {
     let newline = text.firstIndex(of: UInt8(ascii: "\n"), from: searched)
     guard let end = newline ?? (atEnd && start < text.count ? text.count : nil) else {
       searched = text.count
-      if text.count - start > limit { dropExcess() }
+      if text.count - start > limit + endLength { dropExcess() }
       return nil
     }
     let kept = min(end - start, limit)
     let line = FramedLine(
-      text: text[start..<(start + kept)], offset: offset, number: number,
+      text: kept < end - start ? shorten(text[start..<end]) : text[start..<end], offset: offset,
+      number: number,
       isTerminated: newline != nil, cut: dropped + end - start - kept)
     let next = newline == nil ? end : end + 1
     offset += dropped + next - start
@@ -70,10 +75,22 @@ package struct LineFramer {
     return line
   }
 
-  /// Keeps the first `limit` bytes of an unfinished line and counts the rest.
+  private func shorten(_ line: ByteText) -> ByteText {
+    let last = line.dropping(line.count - endLength)
+    guard let own = last.nulRun()?.lowerBound ?? last.dropping(last: "\r").firstIndex(of: 0x0D)
+    else { return line[0..<limit] }
+    shortened.removeAll()
+    shortened.append(line[0..<(limit - (last.count - own))])
+    shortened.append(last.dropping(own))
+    return shortened.text
+  }
+
+  /// Keeps the first `limit` bytes of an unfinished line and its end, and counts the rest.
   private mutating func dropExcess() {
-    dropped += buffer.count - start - limit
+    let last = buffer.text.dropping(buffer.count - endLength).array
+    dropped += buffer.count - start - limit - last.count
     buffer.truncate(to: start + limit)
+    last.withByteText { buffer.append($0) }
     searched = buffer.count
   }
 }

@@ -11,6 +11,8 @@ final class ContainerDirectory {
   let unnamed = ContainerLines(name: nil)
   private var named: [ContainerLines] = []
   private var byName: [[UInt8]: ContainerLines] = [:]
+  /// The first workload that has a container of each name.
+  private var workloads: [String: String] = [:]
   private var last: ContainerLines?
 
   init(defaultName: String?) {
@@ -28,11 +30,19 @@ final class ContainerDirectory {
       return known
     }
     guard named.count < Self.limit else { return unnamed }
-    let added = ContainerLines(name: name.string)
+    let added = ContainerLines(name: distinct(name.string))
     named.append(added)
     byName[key] = added
     last = added
     return added
+  }
+
+  /// Containers of the same name in different workloads are no replicas: `app` and `mail.app`.
+  private func distinct(_ name: String) -> String {
+    guard let (workload, container) = ContainerName.pod(name) else { return name }
+    let first = workloads[container] ?? workload
+    workloads[container] = first
+    return first == workload ? name : "\(name.dropLast(container.count))\(workload).\(container)"
   }
 
   /// The container of a line without a prefix between prefixed ones.

@@ -5,8 +5,10 @@ package enum ContainerName {
   ///
   /// The host that `docker service logs` puts behind an `@` is no part of a container's name.
   /// `weaviate-node1_1` and `weaviate-node1-1` give `weaviate-node1`; `redis-json.log.2.gz` gives
-  /// `redis`. A name that ends in a digit without a separator (`node1`) stays as it is.
+  /// `redis`. A name that ends in a digit without a separator (`node1`) stays as it is. The pods
+  /// of a Deployment are replicas: `shop-7d9f8b6c5-x2k4q/api` gives `api`.
   package static func service(from name: String) -> String {
+    if let pod = pod(name) { return pod.container }
     var rest = name.prefix { $0 != "@" }
     let isFile = stripFileSuffixes(&rest)
     if isFile, rest.hasSuffix("-json") { rest = rest.dropLast(5) }
@@ -17,6 +19,14 @@ package enum ContainerName {
       rest = stem.dropLast()
     }
     return rest.isEmpty ? name : String(rest)
+  }
+
+  /// The parts of `POD/CONTAINER`; nil unless Kubernetes has made up the pod's name.
+  static func pod(_ name: String) -> (workload: String, container: String)? {
+    guard name.utf8.contains(UInt8(ascii: "/")) else { return nil }
+    let parts = name.split(separator: "/")
+    guard parts.count == 2, let workload = PodName.workload(of: parts[0]) else { return nil }
+    return (workload, String(parts[1]))
   }
 
   /// A container as compose's lines name it: `web-2` for `shop-web-2`; nil without such a number.

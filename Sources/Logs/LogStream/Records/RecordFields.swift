@@ -71,6 +71,7 @@ package struct RecordFields {
     guard value(path) == nil else { return found.string(limit: limit) }
     let decoded = ByteStore()
     Unescaping.append(found[0..<limit], to: decoded)
+    TerminalCodes.remove(from: decoded, after: 0)
     return withExtendedLifetime(decoded) { decoded.text.string }
   }
 
