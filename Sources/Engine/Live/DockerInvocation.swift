@@ -13,7 +13,7 @@ package enum DockerInvocation: Hashable, Sendable {
   /// Everything about containers, by id.
   case inspect([String])
   /// A container's log from a time on; nil for its start or its last lines.
-  case logs(String, since: String?, tail: Int?, isFollowed: Bool)
+  case logs(String, since: String?, until: String? = nil, tail: Int?, isFollowed: Bool)
   /// Events of containers as they happen, or those of a span.
   case events(ContainerChoice, since: String?, until: String?)
   /// The CPU and memory usage of running containers, one JSON object a line.
@@ -47,10 +47,14 @@ package enum DockerInvocation: Hashable, Sendable {
       return ["cp", "\(id):\(path)", "-"]
     case .exec(let id, let probe):
       return Self.isName(id) ? ["exec"] + probe.options + [id] + probe.arguments : nil
-    case .logs(let id, let since, let tail, let isFollowed):
-      guard Self.isName(id), since.map(Self.isTime) ?? true else { return nil }
+    case .logs(let id, let since, let until, let tail, let isFollowed):
+      guard Self.isName(id), [since, until].compactMap({ $0 }).allSatisfy(Self.isTime) else {
+        return nil
+      }
+      let period: [String] =
+        (since.map { ["--since", $0] } ?? []) + (until.map { ["--until", $0] } ?? [])
       return ["logs", "--timestamps"] + (isFollowed ? ["--follow"] : [])
-        + (since.map { ["--since", $0] } ?? []) + (tail.map { ["--tail", String($0)] } ?? [])
+        + period + (tail.map { ["--tail", String($0)] } ?? [])
         + [id]
     case .events(let choice, let since, let until):
       guard let filters = choice.filters, [since, until].compactMap({ $0 }).allSatisfy(Self.isTime)

@@ -8,7 +8,8 @@ final class LogRun: ByteSource {
   private let command: LogCommand?
   private let program: String
   private let limit: Int
-  private let deadline: ContinuousClock.Instant
+  /// It may be moved, to go on after a pause.
+  var deadline: ContinuousClock.Instant
   private let progress: (Int) -> Void
   private var part = LogTail.Part()
   /// The bytes of `part` that `read` has returned.
@@ -39,6 +40,18 @@ final class LogRun: ByteSource {
     part.bytes[delivered..<(delivered + count)].withUnsafeBytes { buffer.copyMemory(from: $0) }
     delivered += count
     return count
+  }
+
+  /// Reads until the deadline; returns whether the log has ended.
+  func readAvailable() -> Bool {
+    while receive() {}
+    return command?.hasEnded != false
+  }
+
+  /// The time of the last line so far, in nanoseconds.
+  var lastTime: Int64? {
+    let start = part.bytes.dropLast().lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
+    return part.bytes[start...].withUnsafeBytes(LogStamp.nanoseconds)
   }
 
   /// Reads the rest.

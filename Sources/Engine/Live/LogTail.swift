@@ -1,4 +1,4 @@
-import Findings
+package import Findings
 package import LogStream
 
 /// The newest part of a container's log, bounded in size and time.
@@ -15,6 +15,9 @@ package enum LogTail {
     package var problem: String?
     /// Whether `stream` was given exactly these bytes.
     package var isStreamed = false
+
+    /// The time of its first line, in nanoseconds.
+    var firstTime: Int64? { bytes.withUnsafeBytes(LogStamp.nanoseconds) }
   }
 
   /// The lines of the first request, which is the only one for most logs.
@@ -23,7 +26,7 @@ package enum LogTail {
   /// Reads the last whole lines of a log.
   ///
   /// A log is read from its end with `--tail`, if its driver allows that (see `TailSearch`). A short
-  /// tail comes first, so that the timeout costs old lines and never the newest.
+  /// tail comes first, so that the timeout costs old lines and never the newest. `ForwardLog` reads the others.
   ///
   /// - Parameters:
   ///   - id: The container.
@@ -47,7 +50,10 @@ package enum LogTail {
       stream(run)
       return run.finish()
     }
-    guard TailSearch.isTailSafe(driver: driver) else { return run(tail: nil) }
+    guard TailSearch.isTailSafe(driver: driver) else {
+      let forward = ForwardLog(id: id, program: program, limit: limit, seconds: seconds)
+      return forward.read(since: since, progress: progress, stream: stream)
+    }
     var part = newest(limit: limit) { run(tail: $0) }
     guard part.end == .damage, driver == "json-file" else { return part }
     // The longest tail that does not reach back to the damage.
@@ -60,6 +66,27 @@ package enum LogTail {
     }
     keepNewest(&part.bytes, limit)
     return part
+  }
+
+  /// Adds the lines of a period that precede those of a part which lacks older lines.
+  package static func extend(
+    _ part: inout Part, since: Timestamp?, until: Timestamp?, of id: String,
+    _ program: DockerProgram, limit: Int, seconds: Double
+  ) {
+    let isShortened = part.problem?.hasPrefix(Coverage.shortenedLog) == true
+    guard isShortened || part.problem == nil && part.total > part.bytes.count,
+      let first = part.firstTime, since?.nanoseconds ?? .min < first, limit > part.bytes.count
+    else { return }
+    let end = Timestamp(nanoseconds: min(until?.nanoseconds ?? .max, first - 1))
+    let logs = DockerInvocation.logs(
+      id, since: since?.description, until: end.description, tail: nil, isFollowed: false)
+    let earlier = LogRun(
+      logs, program, limit: limit - part.bytes.count, deadline: .now + .seconds(seconds)
+    ) { _ in }.finish()
+    let isWhole = earlier.end == .complete && earlier.total == earlier.bytes.count
+    (part.bytes, part.isStreamed) = (earlier.bytes + part.bytes, false)
+    part.total = part.bytes.count
+    part.problem = isWhole ? nil : "only a part of the period was read; choose a shorter one"
   }
 
   /// Reads longer and longer tails, until one fills the limit or is the whole log.

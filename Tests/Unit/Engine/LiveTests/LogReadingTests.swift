@@ -1,3 +1,4 @@
+import Findings
 import Foundation
 @testable import Live
 import LogStream
@@ -77,6 +78,27 @@ struct LogReadingTests {
     let log = read(engine, driver: driver)
     #expect(log.lines == lines)
     #expect(log.problem?.contains("damaged") == true)
+  }
+
+  @Test func `The newest lines of a slow log of the driver local are secured`() throws {
+    let engine = try ScriptedEngine(
+      """
+      [ "$3" = --since ] && { echo '2026-01-02T04:00:00.000000000Z newest'; exit; }
+      echo '\(Self.stamp) oldest'; exec sleep 600
+      """)
+    let log = read(engine, driver: "local", seconds: 6)
+    #expect(log.lines == ["newest"] && log.problem?.hasPrefix("only its newest") == true)
+  }
+
+  @Test(arguments: [(true, 2), (false, 1)])
+  func `A period is read again only if the log lacks older lines`(isCut: Bool, lines: Int) throws {
+    let engine = try ScriptedEngine("echo '2026-01-02T01:00:00.000000000Z earlier'")
+    defer { withExtendedLifetime(engine) {} }
+    var part = LogTail.Part(bytes: Array("\(Self.stamp) later\n".utf8))
+    part.total = isCut ? 1000 : part.bytes.count
+    LogTail.extend(
+      &part, since: nil, until: nil, of: "a1", engine.program(), limit: 1000, seconds: 600)
+    #expect(part.bytes.count { $0 == 0x0A } == lines)
   }
 
   @Test func `A slow log of the driver local is never read with --tail`() throws {
