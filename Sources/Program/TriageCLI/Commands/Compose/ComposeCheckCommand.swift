@@ -22,7 +22,7 @@ struct ComposeCheckCommand: Command {
     OptionSyntax(name: "--no-redact", summary: "do not hide passwords and keys"),
   ]
 
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     var files = words.operands + words.all("--file")
     if files.isEmpty { files = ComposeFiles.found(commandContext.environment) }
     guard !files.isEmpty else {
@@ -31,7 +31,7 @@ struct ComposeCheckCommand: Command {
     if let file = files.first(where: { (try? commandContext.readFile($0)) == nil }) {
       return ExitStatus.incomplete.error("\(file): cannot be read")
     }
-    let (project, readFile) = ComposeFiles(files).project(
+    let (project, readFile) = try ComposeFiles(files).project(
       environmentFiles: words.all("--env-file"), commandContext)
     let mounted = EditableFiles(project: project, folder: ComposeFiles(files).folder + ".").all
     // A file is listed once for each service that mounts it.

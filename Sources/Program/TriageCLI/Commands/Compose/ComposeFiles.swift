@@ -28,6 +28,12 @@ struct ComposeFiles {
   /// The path of any file relative to that folder.
   private func relative(_ file: String) -> String { String(file.trimmingPrefix(folder)) }
 
+  /// Compose looks for a relative `--env-file` from the current folder.
+  private func environmentPath(_ file: String) -> String {
+    file.hasPrefix("/") || file.hasPrefix(folder)
+      ? relative(file) : FileManager.default.currentDirectoryPath + "/" + file
+  }
+
   /// The name of the project's folder; nil where the files are in a folder without a known name.
   private func folderName(_ environment: [String: String]) -> String? {
     let path = folder.isEmpty || folder == "./" ? environment["PWD"] ?? "" : folder
@@ -37,18 +43,27 @@ struct ComposeFiles {
   /// Reads the project; texts may be UTF-8 or UTF-16.
   ///
   /// The environment files are those of the command line; without any it is `.env`.
+  ///
+  /// - Throws: That one of them cannot be read.
   func project(
     environmentFiles: [String], _ commandContext: CommandContext
-  ) -> (project: ComposeProject, readFile: ComposeProject.FileReader) {
+  ) throws(UsageError) -> (project: ComposeProject, readFile: ComposeProject.FileReader) {
     let (folder, readFile) = (folder, commandContext.readFile)
-    let read: ComposeProject.FileReader = { path in
+    // A pipe gives its text only once.
+    var variables: [String: [UInt8]] = [:]
+    for file in environmentFiles {
+      guard let bytes = try? readFile(file) else { throw UsageError("\(file) cannot be read") }
+      variables[environmentPath(file)] = PlainText.utf8(bytes)
+    }
+    let read: ComposeProject.FileReader = { [variables] path in
+      if let bytes = variables[path] { return bytes }
       // An absolute path is not below the folder.
       let fullPath = path.hasPrefix("/") ? path : folder + path
       return (try? readFile(fullPath)).map(PlainText.utf8)
     }
     let project = ComposeProject(
       files: names,
-      environmentFiles: environmentFiles.isEmpty ? nil : environmentFiles.map(relative),
+      environmentFiles: environmentFiles.isEmpty ? nil : environmentFiles.map(environmentPath),
       folder: folderName(commandContext.environment), readFile: read)
     return (project, read)
   }

@@ -16,9 +16,9 @@ struct ComposeShowCommand: Command {
     OptionSyntax(name: "--no-redact", summary: "do not hide passwords and keys"),
   ]
 
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let parsed = ComposeFiles(words.operands)
-    let project = parsed.project(
+    let project = try parsed.project(
       environmentFiles: words.all("--env-file"), commandContext
     ).project
     let names = words.all("--service")

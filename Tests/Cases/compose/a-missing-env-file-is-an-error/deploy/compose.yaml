@@ -1,0 +1,3 @@
+services:
+  till:
+    image: till:${TAG}
