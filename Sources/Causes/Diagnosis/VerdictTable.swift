@@ -41,6 +41,11 @@ struct VerdictTable {
       return (.unknown, sentences.joined(separator: " "), isFaultSeen: false)
     }
     if has(.starting) { return (.unknown, starts.sentence, isFaultSeen: false) }
+    let unread = diagnosis.services.filter { $0.basis == .logUnread }.map(\.name)
+    if !unread.isEmpty {
+      let subject = Phrase.list(unread, max: 3) + (unread.count == 1 ? " works" : " work")
+      return (.unknown, "No log or health check shows whether \(subject).", isFaultSeen: false)
+    }
     if !diagnosis.recovered.isEmpty {
       return (.recovered, diagnosis.recovered.recoverySummary, isFaultSeen: false)
     }

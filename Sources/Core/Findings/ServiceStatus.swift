@@ -34,6 +34,8 @@ package struct ServiceStatus: Equatable, Sendable {
     /// Only the period of an incident shows its fault, and no error of its own.
     case inOutage = "in-outage"
     case noSign = "no-sign"
+    /// It runs, and neither its log nor a health check shows whether it works.
+    case logUnread = "log-unread"
     /// Its errors have stopped, and only other work has run since.
     case onlyOtherWork = "only-other-work"
     /// A cause proves a fault of which the service shows no symptom.

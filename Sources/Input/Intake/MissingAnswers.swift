@@ -9,11 +9,14 @@ package struct MissingAnswers {
   package private(set) var notes: [String] = []
   /// The paths of the logs that lack their older lines.
   private var cutLogs: [String] = []
+  /// The paths of the logs of which nothing could be read; nil without a manifest.
+  private(set) var unreadLogs: [String]?
 
   package init(in evidence: StackEvidence) {
     guard let manifest = evidence.readFile("manifest.json").flatMap({ JSONValue($0) })?.members,
       manifest["schema"]?.string?.hasPrefix("logtriage.collection/") == true
     else { return }
+    unreadLogs = []
     // Only events tell whether the restarts of a running container are a loop.
     let hasRestarts = evidence.engine.inspections.values.contains { $0.restartCount > 0 }
     for file in (manifest["files"]?.elements ?? []).map(\.members) {
@@ -24,10 +27,12 @@ package struct MissingAnswers {
       guard let name = file["name"]?.string, let reason = file["problem"]?.string?.prefix(300)
       else { continue }
       if name.hasPrefix("logs/") {
-        // A log that the engine does not keep is a setting, and old lines do not decide the present.
+        // A health check may speak for a log that the engine does not keep, and old lines do not
+        // decide the present.
         let isKnown =
           reason.contains("does not support reading") || reason.hasPrefix(Coverage.shortenedLog)
         cutLogs.append(name)
+        if file["bytes"]?.integer == 0 { unreadLogs?.append(name) }
         if isKnown {
           notes.append("\(name): \(reason).")
         } else {

@@ -12,6 +12,8 @@ package struct StackEvidence {
   package var problems: [String] = []
   /// Informational messages that do not affect the result.
   package var notices: [String] = []
+  /// The services whose logs are missing, or could not be read.
+  package var unreadLogs: Set<String> = []
   package var engine = EngineRecords()
   package var engineInfo: EngineInfo?
   @Indirect package var project: ComposeProject?

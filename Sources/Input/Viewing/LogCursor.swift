@@ -14,6 +14,7 @@ package final class LogCursor {
   private var failures: [String] = []
   /// The container that wrote the log, if the engine describes it.
   var container: ContainerInspection?
+  var zones = LogZones()
   /// Receives what a shell has added to the file at a path, ahead of the records around it.
   var takeRemarks: ([ShellRemark], _ path: String) -> Void = { _, _ in }
 
@@ -45,8 +46,14 @@ package final class LogCursor {
     return failures + losses.compactMap { $0 }.map { "\(path): \($0)" }
   }
 
+  /// Messages that leave the exit status as it is.
+  var notes: [String] {
+    let encoding = reader.statistics.encodingRemark.map { "\(files.last?.path ?? ""): \($0)" }
+    return [cutNote, encoding].compactMap(\.self)
+  }
+
   /// A note if the engine has deleted older lines.
-  var cutNote: String? {
+  private var cutNote: String? {
     guard let container else { return nil }
     let read = reader.statistics
     let first = read.firstTime.map(Timestamp.init(nanoseconds:))
@@ -63,6 +70,10 @@ package final class LogCursor {
 
   /// Passes the records of the next block; returns false if the log had ended.
   package func advance(_ body: (Record) -> Void) -> Bool {
+    zones.isEmpty ? readBlock(body) : readBlock { body(zones.corrected($0)) }
+  }
+
+  private func readBlock(_ body: (Record) -> Void) -> Bool {
     guard index < files.count else { return false }
     let file = files[index]
     do throws(LogStreamError) {

@@ -27,7 +27,9 @@ package struct LogView {
     let names = ContainerServices.joined(known, logs: all.map(\.name))
     choice = LogChoice(all.map(\.name), projects: folders) { names[$0] }
     let chosen = Set(choice.singles.map(\.log) + choice.combined)
-    sets = all.filter { chosen.contains($0.name) }
+    var sets = all.filter { chosen.contains($0.name) }
+    LogZones.assign(to: &sets, containers, evidence.project, names: names)
+    self.sets = sets
     events = ViewedRecord.all(evidence.engine.events.values, containers)
     self.names = names
     self.temporaryFolder = temporaryFolder ?? "/tmp"
@@ -55,6 +57,7 @@ package struct LogView {
     let owners = Dictionary(choice.singles.map { ($0.log, $0.service) }) { first, _ in first }
     for set in sets {
       let (cursor, paths) = (LogCursor(set.files), set.name.paths)
+      cursor.zones = set.zones
       if withRemarks, isWanted(LineSource.terminal.rawValue) {
         cursor.takeRemarks = { [unowned merged] remarks, path in
           for remark in remarks { merged.remarks[path, default: []].append(remark) }

@@ -33,7 +33,7 @@ package final class MergedRecords: Sequence, IteratorProtocol {
   }
 
   /// A message for each log of which the engine may have deleted lines.
-  package var notes: [String] { Set(earlierNotes + restingCursors.compactMap(\.cutNote)).sorted() }
+  package var notes: [String] { Set(earlierNotes + restingCursors.flatMap(\.notes)).sorted() }
 
   private var restingCursors: [LogCursor] {
     for queue in queues { queue.readAhead?.wait() }
@@ -50,7 +50,7 @@ package final class MergedRecords: Sequence, IteratorProtocol {
   func readWhole(_ cursor: LogCursor, _ body: (Record) -> Void) {
     while spool.problem == nil, cursor.advance(body) {}
     earlierProblems += cursor.problems
-    if let note = cursor.cutNote { earlierNotes.append(note) }
+    earlierNotes += cursor.notes
   }
 
   func start(events: [ViewedRecord]) {

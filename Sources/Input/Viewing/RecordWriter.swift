@@ -186,6 +186,9 @@ package final class RecordWriter {
       }
       guard let (message, fields) = parts else {
         let message = withoutHeader(text, of: record)
+        if record.time == nil || record.isTimeInferred {
+          appendTime(inHeader: text[0..<(text.count - message.count)])
+        }
         body.append(printable: message.firstLine)
         body.append(printable: Self.jobPairs(inHeader: text[0..<(text.count - message.count)]))
         return body.append(printable: message.dropping(message.firstLine.count))
@@ -205,6 +208,14 @@ package final class RecordWriter {
         if isQuoted { body.append(0x22) }
       }
     }
+  }
+
+  /// Keeps a time that no column shows, since it lacks a date or a year.
+  private func appendTime(inHeader header: ByteText) {
+    let clocks = (0..<min(header.count, 32)).lazy.compactMap { InstantParser.clock(header, at: $0) }
+    guard let end = clocks.first?.end else { return }
+    body.append(printable: header[(header.hasPrefix("[") ? 1 : 0)..<end])
+    body.append(0x20)
   }
 
   /// Sidekiq has a job's name, id and duration before the level.

@@ -41,6 +41,8 @@ package struct TriageRun {
     package var problems: [String]
     /// Informational messages that do not affect the result.
     package var notices: [String]
+    /// The notes of the report on logs that were not read as they were written.
+    package var readingNotes: [String] = []
     /// The score breakdown for `--explain`, as lines.
     package var explanation: [String] = []
     /// The error for an invalid or empty line selection.
@@ -98,6 +100,10 @@ package struct TriageRun {
     let inspections = evidence.engine.inspections.values
     var (pass, chosen) = logs(parts, inspections, evidence.project, folders)
     missing.markCutLogs(in: &pass, of: inspections)
+    if chosen == nil {
+      evidence.findUnreadLogs(intake, pass, missing)
+      evidence.resumeOpenFaults(in: &pass, knowledge.logAnalyzer)
+    }
     let novelty = options.baseline.map { LogNovelty(pass, against: $0) }
     evidence.selection = chosen?.selection(in: pass)
     evidence.isHistorySelected = recallsOldIncidents
@@ -120,11 +126,14 @@ package struct TriageRun {
     outcome.error =
       evidence.history.isEmpty ? chosen?.error(pass) : chosen?.missingService(among: pass.services)
     outcome.problems += earlierProblems
-    outcome.report.notes += missing.notes.prefix(4)
+    outcome.readingNotes = Array(pass.notes.prefix(3))
+    outcome.report.notes +=
+      missing.notes.prefix(4) + outcome.readingNotes.map { note in note + "." }
     // A fault that was found keeps its exit status.
     let isFound = outcome.report.assessment.isBroken
-    outcome.report.markIncomplete(by: outcome.problems.sorted() + missing.problems)
-    if !isFound { outcome.problems += missing.problems }
+    let gaps = missing.problems + [chosen?.zoneProblem(pass)].compactMap(\.self)
+    outcome.report.markIncomplete(by: outcome.problems.sorted() + gaps)
+    if !isFound { outcome.problems += gaps + Self.unreadLogs(in: outcome.report.assessment) }
     for (index, input) in outcome.report.inputs.enumerated()
     where input.format == "other" && asked.contains(input.path) {
       (outcome.report.inputs[index].used, outcome.report.inputs[index].note) = (true, nil)
@@ -135,6 +144,14 @@ package struct TriageRun {
       SurroundingLines(files: intake.files, count: options.linesAround).add(to: &outcome.report)
     }
     return outcome
+  }
+
+  /// A message for each service whose state is unknown for want of its log.
+  private static func unreadLogs(in assessment: Assessment) -> [String] {
+    assessment.services.filter { $0.basis == .logUnread }.map { service in
+      "the log of \(service.name) was not read; provide it, give the service a health check, "
+        + "or accept this with --ignore container/log-unreadable"
+    }
   }
 
   /// Reads every log, for a later `run`.
@@ -155,7 +172,8 @@ package struct TriageRun {
     let index = knowledge.index
     var names = Self.names(inspections, project)
     names.projects = folders
-    let (sets, doubled) = LogSet.all(of: intake.files)
+    let all = LogSet.all(of: intake.files)
+    var sets = all.sets
     names.services = ContainerServices.joined(
       names.services, logs: parts.map { $0.map(\.name) } ?? sets.map(\.name))
     if let pipe = intake.files.first(where: { file in !file.entry.isRereadable }),
@@ -164,6 +182,7 @@ package struct TriageRun {
       names.services[pipe.path] = owner
     }
     if let parts { return (LogPass(parts, index, names: names), nil) }
+    LogZones.assign(to: &sets, inspections, project, names: names.services)
     let choice = LogChoice(sets.map(\.name), projects: folders) { names.services[$0] }
     let best = Set(choice.singles.map(\.log) + choice.combined)
     let selected = options.selection.map { selection in
@@ -178,7 +197,7 @@ package struct TriageRun {
     let read = reading.parts(of: sets.filter { wanted.contains($0.name) })
     let unread = sets.filter { !wanted.contains($0.name) }.map { LogPart.unread($0, index) }
     let pass = LogPass(
-      read + unread, index, names: names, doubled: doubled, selection: selected)
+      read + unread, index, names: names, doubled: all.doubled, selection: selected)
     return (pass, selected)
   }
 

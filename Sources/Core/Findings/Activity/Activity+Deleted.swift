@@ -63,6 +63,7 @@ extension Activity {
     part.intervals = intervals.part(before: time)
     part.failures = failures.part(before: time)
     if unit == .job { part.jobs = part.requests }
+    part.takeRoutes(of: self, endingBefore: time)
     part.failureCells = failureCells?.part(before: time)
     let groups = errors.all.compactMap { whole -> ErrorGroup? in
       var group = whole

@@ -56,6 +56,14 @@ package struct Activity: Equatable, Sendable, Codable {
   /// The entries of one route, which has a second one for its responses of 404.
   package func routes(hash: UInt64) -> [Route] { routeTable.values(hash: hash) }
 
+  /// Takes the routes of another activity that were last requested before a time.
+  mutating func takeRoutes(of other: Activity, endingBefore time: Timestamp) {
+    for (key, route) in zip(other.routeTable.keys, other.routes)
+    where route.responses.allSatisfy({ responses in responses.last ?? time < time }) {
+      routeTable.update(key, new: { route }) { _ in }
+    }
+  }
+
   /// Adds an error or a warning; `new` is called only for the first of a burst.
   package mutating func addError(_ key: ErrorGroup.Key, at place: Occurrence, new: () -> ErrorGroup)
   {

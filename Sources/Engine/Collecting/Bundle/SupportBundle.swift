@@ -34,6 +34,8 @@ package struct SupportBundle {
   package private(set) var leftOut: [String: Int] = [:]
   let names: [String]
   let since: String?
+  /// The period that a report is about.
+  var period: (since: Timestamp?, until: Timestamp?)?
   /// The size limit of each log in bytes; the newest lines are kept.
   let logLimit: Int
   let isRedacted: Bool
@@ -236,7 +238,7 @@ package struct SupportBundle {
     let logins = OwnLogins(source.environment)
     let reader = ContainerLogs(
       program: source.program, inspections: inspections, logins: logins, since: since,
-      limit: logLimit, knowledge: knowledge, progress: progress)
+      period: period, limit: logLimit, knowledge: knowledge, progress: progress)
     let logs = Background { reader.members(of: chosen) }
     let engineMembers = engine.read(for: inspections, source.environment)
     let host = HostFacts.read(of: engine.info, at: EngineLocation(environment: source.environment))

@@ -1,5 +1,6 @@
 import Analysis
 import Docker
+import Findings
 import Intake
 import Live
 import Platform
@@ -10,6 +11,8 @@ struct ContainerLogs: Sendable {
   let inspections: [ContainerInspection]
   let logins: OwnLogins
   let since: String?
+  /// The period that a report is about; its lines are read even beyond `limit`.
+  let period: (since: Timestamp?, until: Timestamp?)?
   /// The size limit of each log in bytes; the newest lines are kept.
   let limit: Int
   /// The rules by which logs are analysed while the engine delivers them; nil to only save them.
@@ -45,12 +48,18 @@ struct ContainerLogs: Sendable {
     let title = "reading the log of \(container.name)"
     progress(title)
     var streamed: LogPart?
-    let part = LogTail.read(
+    var part = LogTail.read(
       container.id, program, driver: driver, since: since, limit: limit, seconds: Self.seconds,
       progress: { progress("\(title): \($0 >> 20) MB") },
       stream: { source in
         streamed = knowledge.flatMap { try? LogPart(streaming: source, path: path, $0.value.index) }
       })
+    if let period {
+      // Lines before the period show the analysis that it has only a part of the log.
+      LogTail.extend(
+        &part, since: period.since?.adding(seconds: -600), until: period.until, of: container.id,
+        program, limit: Self.allLogsLimit / max(2, inspections.count), seconds: Self.seconds)
+    }
     let cleared = logins.removed(from: part.bytes, of: container.id)
     let analysis = part.isStreamed && cleared == nil ? streamed : nil
     return SupportBundle.Member(

@@ -1,5 +1,6 @@
 package import Analysis
 import Docker
+import Findings
 package import Intake
 package import Live
 import WeaviateTriage
@@ -24,6 +25,9 @@ package struct RunningStack {
 
   /// Whether the logs are left to be streamed whole, and nothing is checked.
   package var isForViewing: Bool = false
+
+  /// The filter of the report, whose period is read however long the logs are.
+  package var selection: LineSelection?
 
   /// The size limit of each log in bytes; the newest lines are kept.
   var logLimit: Int = 32 << 20
@@ -86,6 +90,10 @@ package struct RunningStack {
     (collection.knowledge, collection.bringsPeers) = (knowledge, bringsPeers)
     (collection.acceptsUnstarted, collection.isTemporary) = (acceptsUnstarted, true)
     collection.isForViewing = isForViewing
+    if let selection, selection.hasTimes {
+      let chosen = ChosenLogs(selection, [], names: [:])
+      collection.period = (chosen.since, chosen.until)
+    }
     try collection.read(progress: progress)
     var stack = CollectedStack(
       name: title, members: collection.members, problems: collection.problems)

@@ -329,7 +329,9 @@ package struct EvidenceIntake {
     case .empty: refused.append(Self.unused(entry.path, "empty", Self.empty, bytes: entry.size))
     case .other(let why):
       refused.append(Self.unused(entry.path, "other", why, bytes: entry.size))
-      if isNamed { problems.append("\(entry.path): \(why); nothing in it can be analysed") }
+      if isNamed || why == EvidenceKind.tooDeep {
+        problems.append("\(entry.path): \(why); nothing in it can be analysed")
+      }
     default: if case .log(let container) = found.role { file.container = container }
     }
     switch found.content {

@@ -66,8 +66,10 @@ package enum EvidenceKind: Equatable, Sendable {
       self = .empty
     } else if let wrapper = LogReader.wrapperFormat(head: head) {
       self = wrapper.namesContainers ? .composeLog : .log
-    } else if head.prefix(4096).count(where: { $0 == 0 }) * 10 > min(head.count, 4096) {
+    } else if Self.isBinary(head) {
       self = .other(why: "binary content")
+    } else if name.hasSuffix(".json"), Self.isNestedTooDeep(head) {
+      self = .other(why: Self.tooDeep)
     } else {
       let hasMark = head.starts(with: [0xEF, 0xBB, 0xBF])
       let text = String(decoding: head.dropFirst(hasMark ? 3 : 0), as: UTF8.self)
@@ -75,6 +77,36 @@ package enum EvidenceKind: Equatable, Sendable {
         Self.ownOutput(text) ?? Self.engineResponse(text)
         ?? Self.byName(name, folders, text, isNamed: isNamed)
     }
+  }
+
+  /// Whether a tenth of the first bytes are NUL, unless those are holes between lines of text.
+  private static func isBinary(_ head: [UInt8]) -> Bool {
+    guard head.prefix(4096).count(where: { $0 == 0 }) * 10 > min(head.count, 4096) else {
+      return false
+    }
+    var rest: [UInt8] = []
+    head.withByteText { text in _ = text.forEachPartBetweenNULRuns { rest += $0.array } }
+    let controls = rest.count { $0 < 0x08 || $0 > 0x0D && $0 < 0x20 && $0 != 0x1B }
+    return !rest.contains(0x0A) || controls * 100 > rest.count
+  }
+
+  /// The limit of the JSON reader.
+  private static let maxDepth = 512
+  static let tooDeep: String = "JSON that is nested more than \(maxDepth) levels deep"
+
+  private static func isNestedTooDeep(_ head: [UInt8]) -> Bool {
+    var (depth, isInString, isEscaped) = (0, false, false)
+    for byte in head where depth <= maxDepth {
+      switch byte {
+      case _ where isEscaped: isEscaped = false
+      case UInt8(ascii: "\\"): isEscaped = true
+      case UInt8(ascii: "\""): isInString.toggle()
+      case UInt8(ascii: "["), UInt8(ascii: "{"): depth += isInString ? 0 : 1
+      case UInt8(ascii: "]"), UInt8(ascii: "}"): depth -= isInString ? 0 : 1
+      default: break
+      }
+    }
+    return depth > maxDepth
   }
 
   /// The kind of a file that its path in a bundle determines.

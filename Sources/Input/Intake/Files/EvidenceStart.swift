@@ -38,6 +38,24 @@ package struct EvidenceStart {
   /// Opens the whole input as UTF-8 with line feeds.
   package var entry: EvidenceEntry { encoding.map(stored.saved(as:)) ?? stored }
 
+  /// The bytes by which it is classified: those behind the hole that truncating a log leaves.
+  var head: [UInt8] {
+    let first = Array(text.prefix(EvidenceKind.headBytes))
+    guard first.withByteText({ $0[0..<64].nulRun()?.lowerBound }) == 0 else { return first }
+    var rest = Array(first.drop { $0 == 0 })
+    // Other files with a hole, such as those of a database, are not worth reading through.
+    let isLog = [".log", ".txt", ".out", ".err"].contains { stored.path.contains($0) }
+    if !isComplete, isLog, stored.isRereadable, let source = try? entry.open() {
+      var block: [UInt8]
+      repeat {
+        block = source.readableBytes(limit: EvidenceKind.headBytes).bytes
+        rest = block.withByteText { $0.dropping($0.end(from: 0) { byte in byte == 0 }).array }
+      } while rest.isEmpty && !block.isEmpty
+      rest += source.readableBytes(limit: EvidenceKind.headBytes - rest.count).bytes
+    }
+    return rest.isEmpty ? first : rest
+  }
+
   /// The same input, read up to a higher limit.
   func extended(to limit: Int) throws(LogStreamError) -> EvidenceStart {
     isComplete ? self : try EvidenceStart(stored, limit: limit)

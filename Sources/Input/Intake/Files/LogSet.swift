@@ -6,6 +6,8 @@ package struct LogSet {
   package var files: [EvidenceFile]
   /// Whether each line names its own service.
   var isCombined: Bool
+  /// The zones of its containers' own times.
+  package var zones: LogZones = LogZones()
 
   /// The paths that identify the log.
   package var name: LogName {

@@ -9,7 +9,7 @@ package struct RecognisedFile {
 
   /// Classifies a file by its name, its path in a bundle and its first bytes.
   package init(_ start: EvidenceStart, isNamed: Bool, _ role: BundleLayout.Role? = nil) {
-    let head = Array(start.text.prefix(EvidenceKind.headBytes))
+    let head = start.head
     let kind = EvidenceKind(path: start.entry.path, head: head, isNamed: isNamed, role)
     self.init(start.entry, head: head, kind: kind)
   }

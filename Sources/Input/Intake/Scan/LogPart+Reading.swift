@@ -24,7 +24,7 @@ extension LogPart {
         let source = progress?.watching(opened, path: file.path) ?? opened
         try part.read(
           source, reader, isLast: number == set.files.count - 1, endsRun: number < earlierRuns,
-          choice: &choice)
+          zones: set.zones, choice: &choice)
       } catch {
         part.files[number].failure = error.reason
       }
@@ -86,7 +86,7 @@ extension LogPart {
       let opened = try RangeSource(path: path, range)
       let source = progress?.watching(opened, path: file.path) ?? opened
       var all: RecordChoice?
-      try part.read(source, reader, isLast: true, choice: &all)
+      try part.read(source, reader, isLast: true, zones: set.zones, choice: &all)
     } catch {
       part.files[0].failure = error.reason
     }
@@ -123,7 +123,7 @@ extension LogPart {
   /// A record goes on in the next file of a rotated set, unless this file `endsRun`.
   package mutating func read(
     _ source: any ByteSource, _ reader: LogReader, isLast: Bool, endsRun: Bool = false,
-    choice: inout RecordChoice?
+    zones: LogZones = LogZones(), choice: inout RecordChoice?
   ) throws(LogStreamError) {
     let isCombined = name.isCombined
     let paths = files.map(\.path)
@@ -149,8 +149,14 @@ extension LogPart {
       }
       take(record, path: path, container: container)
     }
-    try reader.read(from: source, isLast: isLast, receive)
-    if endsRun { reader.flush(receive) }
+    guard !zones.isEmpty else {
+      try reader.read(from: source, isLast: isLast, receive)
+      if endsRun { reader.flush(receive) }
+      return
+    }
+    var zones = zones
+    try reader.read(from: source, isLast: isLast) { receive(zones.corrected($0)) }
+    if endsRun { reader.flush { receive(zones.corrected($0)) } }
   }
 }
 
@@ -161,6 +167,8 @@ extension SourceStatistics {
     part.bytes -= earlier.bytes
     part.lines -= earlier.lines
     part.records -= earlier.records
+    part.nulBytes -= earlier.nulBytes
+    part.invalidLines -= earlier.invalidLines
     part.cutLines -= earlier.cutLines
     part.cutBytes -= earlier.cutBytes
     part.cutRecordBytes -= earlier.cutRecordBytes

@@ -12,6 +12,8 @@ package struct LogPass {
   package private(set) var secrets: LoggedSecrets = LoggedSecrets()
   package private(set) var inputs: [InputSummary] = []
   package private(set) var problems: [String] = []
+  /// Messages on logs that were read to their end, but not as they were written.
+  package private(set) var notes: [String] = []
   /// The templates of all records by service; empty unless the logs were mined.
   package private(set) var mined: [String: MinedLines] = [:]
   private var byService: [String: Activity] = [:]
@@ -24,6 +26,12 @@ package struct LogPass {
   /// The numbers of records that a selection chose and left out, in the wanted services.
   private(set) var chosen = 0
   private(set) var leftOut = 0
+  /// The containers of which a selection has left out every record, with their services.
+  private(set) var emptied: [(log: LogName, container: String, service: String)] = []
+  /// The activity of the present lines alone, for each service whose earlier lines are remembered.
+  package private(set) var presentActivities: [String: Activity] = [:]
+  /// What the signatures had found in those earlier lines.
+  private var rememberedFindings: [Finding] = []
 
   /// The names and images of services, from sources other than logs.
   package struct Names {
@@ -139,6 +147,29 @@ package struct LogPass {
 
   package mutating func markCut(_ service: String) { byService[service]?.lines.isCut = true }
 
+  /// What the signatures have found.
+  package var findings: FindingSet {
+    var found = matcher.findings
+    for finding in rememberedFindings where found.finding(finding.id, about: finding.subject) == nil
+    {
+      found.insert(finding)
+    }
+    return found
+  }
+
+  /// Puts what is kept of a container's earlier lines before those that were read.
+  package mutating func prepend(_ earlier: KeptLog) {
+    let present = byService[earlier.service] ?? Activity()
+    presentActivities[earlier.service] = presentActivities[earlier.service] ?? present
+    var whole = earlier.activity
+    whole.append(present, lastSeen: earlier.seen)
+    whole.lines.isCut = true
+    byService[earlier.service] = whole
+    rememberedFindings += earlier.findings.filter { finding in
+      finding.last.map { last in last <= earlier.activity.end ?? last } == true
+    }
+  }
+
   /// The mined records of all services together.
   package var allMined: MinedLines { mined.values.reduce(into: MinedLines()) { $0.merge($1) } }
 
@@ -160,7 +191,11 @@ package struct LogPass {
       byService[name, default: Activity()].append(activity)
       if hasOtherRequests { byService[name]?.hasReplicas = true }
     }
-    for (container, records) in part.leftOut where service(container) != nil { leftOut += records }
+    for (container, records) in part.leftOut {
+      guard let name = service(container) else { continue }
+      leftOut += records
+      if part.chosen[container] == nil { emptied.append((part.name, container, name)) }
+    }
     var used = 0
     for span in part.spans where service(span.service) != nil {
       used += span.records
@@ -196,6 +231,7 @@ package struct LogPass {
     } else if !isUsed {
       input.note = "no record in it"
     }
+    if isUsed { notes += statistics.remarks.map { "\(file.path): \($0)" } }
     if statistics.cutLines > 0 {
       input.skipped.append(
         InputSummary.Region(

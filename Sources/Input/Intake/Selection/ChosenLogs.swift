@@ -10,6 +10,7 @@ package struct ChosenLogs {
   package private(set) var first: Timestamp?
   package private(set) var last: Timestamp?
   private var starts: [LogName: Timestamp] = [:]
+  private var clocks: [LogName: [String: LogTimes.Clock]] = [:]
   private let logs: [LogName]
   /// Each requested service with all its aliases.
   private let services: [(requested: String, names: Set<String>)]
@@ -25,7 +26,7 @@ package struct ChosenLogs {
     guard selection.hasTimes else { return }
     for set in sets {
       let times = LogTimes(set)
-      starts[set.name] = times.first
+      (starts[set.name], clocks[set.name]) = (times.first, times.clocks)
       first = [first, times.first].compactMap { $0 }.min()
       last = [last, times.last].compactMap { $0 }.max()
     }
@@ -67,13 +68,39 @@ package struct ChosenLogs {
       otherServices: pass.services.filter { !isWanted($0) }.sorted())
   }
 
-  /// Logs that are analysed whole because their lines have no time.
+  /// Logs that are kept whole because their lines have no time.
   package var notices: [String] {
-    guard selection.hasTimes, first != nil else { return [] }
+    guard selection.hasTimes else { return [] }
     return logs.filter { starts[$0] == nil }.map {
-      "\($0.first): its lines have no timestamps, so all of them are analysed"
+      "\($0.first): its lines have no timestamps with a full date, so --since and --until keep all of them"
     }
   }
+
+  /// A message if the period has left out a whole log that it may hold in another time zone.
+  package func zoneProblem(_ pass: LogPass) -> String? {
+    let all = clocks.values.flatMap(\.values)
+    let isEndDoubtful =
+      selection.now == nil && selection.since?.fixedTimes == nil
+      && all.contains { $0.withoutZone?.upperBound == last?.nanoseconds }
+    func isChosen(_ span: ClosedRange<Int64>?, within slack: Int64) -> Bool {
+      guard let span else { return false }
+      return span.upperBound &+ slack >= since?.nanoseconds ?? .min
+        && span.lowerBound &- slack <= until?.nanoseconds ?? .max
+    }
+    let doubtful = pass.emptied.filter { log, container, _ in
+      guard let clock = clocks[log]?[container], !isChosen(clock.withZone, within: 0),
+        !isChosen(clock.withoutZone, within: 0)
+      else { return false }
+      return isChosen(clock.withoutZone, within: Self.maxZoneOffset)
+        || isEndDoubtful && isChosen(clock.withZone, within: Self.maxZoneOffset)
+    }
+    guard !doubtful.isEmpty else { return nil }
+    let names = Phrase.list(Set(doubtful.map(\.service)).sorted(), max: 3)
+    return "The period has no line of \(SanitizedText.line(names)), but times without a zone were "
+      + "read as UTC, which is wrong if a container sets TZ; add -t to docker logs"
+  }
+
+  private static let maxZoneOffset: Int64 = TimeBound.day * 14 / 24
 
   /// The error for a selection that leaves nothing to analyse; nil otherwise.
   package func error(_ pass: LogPass) -> AnalysisError? {

@@ -4,8 +4,16 @@ import LogStream
 
 /// The first and the last time in a log, found before it is analysed.
 struct LogTimes {
-  private(set) var first: Timestamp?
-  private(set) var last: Timestamp?
+  /// The times of one container in nanoseconds, by whether their zone is certain.
+  struct Clock {
+    var withZone: ClosedRange<Int64>?
+    var withoutZone: ClosedRange<Int64>?
+  }
+
+  /// By the container's name in the log.
+  private(set) var clocks: [String: Clock] = [:]
+  private var zones: LogZones
+  private let isCombined: Bool
 
   /// The size in bytes above which only both ends of a file are read.
   private static let maxWholeBytes = 32 << 20
@@ -13,18 +21,26 @@ struct LogTimes {
   private static let tail = 4 << 20
 
   init(_ set: LogSet) {
+    (zones, isCombined) = (set.zones, set.isCombined)
     if set.files.count == 1, let file = set.files.first, file.entry.size > Self.maxWholeBytes,
       let path = file.entry.plainFile, readEnds(of: file, path)
     {
       return
     }
+    clocks = [:]
     let reader = LogReader(options: .init(container: LogPart.unnamed))
     for file in set.files {
       // The analysis reports the read error.
       guard let source = try? file.entry.open() else { continue }
-      try? reader.read(from: source, isLast: true) { _ in }
+      try? reader.read(from: source, isLast: true) { add($0) }
     }
-    add(reader.statistics)
+  }
+
+  var first: Timestamp? { spans.map(\.lowerBound).min().map(Timestamp.init(nanoseconds:)) }
+  var last: Timestamp? { spans.map(\.upperBound).max().map(Timestamp.init(nanoseconds:)) }
+
+  private var spans: [ClosedRange<Int64>] {
+    clocks.values.flatMap { [$0.withZone, $0.withoutZone] }.compactMap(\.self)
   }
 
   /// Reads both ends of a file; returns whether both have a timestamp.
@@ -38,20 +54,22 @@ struct LogTimes {
       options.head = head
       let reader = LogReader(options: options)
       guard let source = try? RangeSource(path: path, range, size: size, division),
-        (try? reader.read(from: source) { _ in }) != nil, reader.statistics.lastTime != nil
-      else {
-        (first, last) = (nil, nil)
-        return false
-      }
-      add(reader.statistics)
+        (try? reader.read(from: source) { add($0) }) != nil, reader.statistics.lastTime != nil
+      else { return false }
     }
     return true
   }
 
-  private mutating func add(_ statistics: SourceStatistics) {
-    let times = [statistics.firstTime, statistics.lastTime].compactMap { $0 }
-      .map(Timestamp.init(nanoseconds:))
-    first = ([first].compactMap { $0 } + times).min()
-    last = ([last].compactMap { $0 } + times).max()
+  private mutating func add(_ record: Record) {
+    guard let time = (zones.isEmpty ? record : zones.corrected(record)).time else { return }
+    let container = isCombined ? record.container ?? LogPart.unnamed : LogPart.unnamed
+    func widen(_ span: inout ClosedRange<Int64>?) {
+      span = min(span?.lowerBound ?? time, time)...max(span?.upperBound ?? time, time)
+    }
+    if record.hasTimeWithoutZone, !zones.isKnown(container) {
+      widen(&clocks[container, default: Clock()].withoutZone)
+    } else {
+      widen(&clocks[container, default: Clock()].withZone)
+    }
   }
 }

@@ -1,7 +1,6 @@
 import Collecting
 import Findings
 import Intake
-import Platform
 
 /// The time zone in which a command line's clock times are read and printed.
 struct ZoneChoice {
@@ -13,7 +12,6 @@ struct ZoneChoice {
   private let terminal: Terminal
 
   private static let formatsForPrograms: Set<String> = ["json", "jsonl", "sarif", "junit"]
-  private static let maxFileBytes = 1 << 16
 
   init(_ words: CommandWords, _ terminal: Terminal) throws(UsageError) {
     self.terminal = terminal
@@ -64,23 +62,16 @@ struct ZoneChoice {
   /// The zone of the variable TZ, or else of the system; nil if TZ names none.
   private static func machineZone(_ terminal: Terminal) -> ClockZone? {
     guard let setting = terminal.environment["TZ"] else {
-      return terminal.systemZoneFile.flatMap(zone(inFile:)) ?? .utc
+      return terminal.systemZoneFile.flatMap(ClockZone.inFile) ?? .utc
     }
     let name = String(setting.trimmingPrefix(":"))
     if name.isEmpty || name == "UTC" { return .utc }
-    if name.hasPrefix("/") { return zone(inFile: name) }
+    if name.hasPrefix("/") { return ClockZone.inFile(name) }
     return zone(named: name, terminal) ?? ClockZone(rule: name)
   }
 
   private static func zone(named name: String, _ terminal: Terminal) -> ClockZone? {
-    guard !name.contains("..") else { return nil }
-    return zone(inFile: "\(terminal.environment["TZDIR"] ?? "/usr/share/zoneinfo")/\(name)")
-  }
-
-  private static func zone(inFile path: String) -> ClockZone? {
-    guard FileSystem.kind(of: path) == .file else { return nil }
-    return (try? FileDescriptor(reading: path).contents(limit: maxFileBytes))
-      .flatMap(ClockZone.init(file:))
+    ClockZone.named(name, in: terminal.environment["TZDIR"])
   }
 }
 

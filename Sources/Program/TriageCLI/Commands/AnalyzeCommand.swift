@@ -188,14 +188,15 @@ struct AnalyzeCommand: Command {
   private func look(at stack: RunningStack, history: ProjectHistory?, _ terminal: Terminal) throws
     -> (reading: BundleReading, problems: [String])
   {
-    let canStream = analysis.selection == nil && analysis.baseline == nil
+    let canStream = self.analysis.selection == nil && self.analysis.baseline == nil
+    var (stack, analysis) = (stack, self.analysis)
+    // For a running stack, relative times count from now.
+    analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
+    stack.selection = analysis.selection
     var collected = try stack.collect(
       analysingBy: canStream ? loading : nil, progress: terminal.showProgress)
     let deletedSecrets = history?.complete(&collected, knowledge.index) ?? []
     terminal.showProgress("")
-    var analysis = analysis
-    // For a running stack, relative times count from now.
-    analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
     var reading = try knowledge.analyze([.collected(collected)], analysis, terminal: terminal)
     reading.outcome.secrets += deletedSecrets
     return (reading, collected.problems)

@@ -106,7 +106,7 @@ struct PipeAnalysis: Sendable {
       watch?.take(bytes, pace)
       screen?.take(bytes, pace)
     }
-    if paths == ["-"], command.usesProject, analysis.selection == nil,
+    if paths == ["-"], command.usesProject, analysis.selection?.hasTimes != false,
       SavedLogProject(at: ".", context.environment)?.hasFiles == true
     {
       analysis.projectOfPipe = { [environment = context.environment] intake, tail in

@@ -87,6 +87,7 @@ struct RecordSource {
     let logs = LogView(intake, temporaryFolder: context.environment["TMPDIR"])
     guard !logs.isEmpty else { throw noLog }
     let chosen = logs.resolving(selection)
+    notes += chosen.notices
     let records = logs.records(
       withEvents: withEvents, withRemarks: withRemarks, of: chosen.isWanted)
     if let error = chosen.missingService(among: records.services) { throw error }
@@ -123,6 +124,7 @@ struct RecordSource {
     run.recallsOldIncidents = selection.hasTimes
     let outcome = run.run()
     problems += outcome.problems
+    notes += outcome.readingNotes
     guard !outcome.logs.isEmpty || !intake.viewedLogs.isEmpty else { throw noLog }
     redactor.keep(outcome.report.meaningfulNames)
     redactor.learn(logged: outcome.secrets)
@@ -149,6 +151,6 @@ struct RecordSource {
   /// A command's output with the warnings and the exit status of its input.
   func outcome(_ output: String) -> CommandLineProgram.Outcome {
     let status: ExitStatus = problems.isEmpty ? .nothingFound : .incomplete
-    return (output, (notes + problems.distinct()).warningLines, status.rawValue)
+    return (output, (notes + problems).distinct().warningLines, status.rawValue)
   }
 }

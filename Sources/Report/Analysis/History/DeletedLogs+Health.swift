@@ -47,22 +47,27 @@ extension DeletedLogs {
     }
   }
 
+  /// Whether a container had a fault that was not over when it was last seen.
+  static func wasFailing(_ log: KeptLog, _ analyzer: LogAnalyzer) -> Bool {
+    fault(of: log, like: ServiceTimeline(log.service), analyzer, nil)?.incident.sighting != nil
+  }
+
   private static func fault(
-    of log: KeptLog, like present: ServiceTimeline, _ analyzer: LogAnalyzer, _ ignored: IgnoreList
+    of log: KeptLog, like present: ServiceTimeline, _ analyzer: LogAnalyzer, _ ignored: IgnoreList?
   ) -> StackHealth.EarlierFault? {
     var timeline = ServiceTimeline(log.service)
     timeline.container = log.container
     timeline.isServer = present.isServer
     timeline.backgroundErrors = present.backgroundErrors
     timeline.dependencies = present.dependencies
-    timeline.isAccepted = ignored.acceptsState(of: timeline, at: log.seen)
+    timeline.isAccepted = ignored?.acceptsState(of: timeline, at: log.seen) == true
     let hasFailed = timeline.hasCrashed(at: log.seen) || log.container?.probe == .failing
     let service = LogAnalysis.Service(
       log.service, images: [log.image].compactMap(\.self),
       isRunning: log.container?.phase == .running && !hasFailed, hasFailed: hasFailed)
     timeline.take(log.activity, analyzer.analysis(of: service, log.activity))
     for (index, symptom) in timeline.symptoms.enumerated() {
-      timeline.symptoms[index].isIgnored = ignored.covers(symptom, of: log.service)
+      timeline.symptoms[index].isIgnored = ignored?.covers(symptom, of: log.service) == true
     }
     return StackHealth.EarlierFault(of: timeline, seen: log.seen)
   }

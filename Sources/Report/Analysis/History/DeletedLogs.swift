@@ -121,6 +121,15 @@ extension LogPass {
     }
     return hasReplicas ? nil : activities[container.service]
   }
+
+  /// The history has the earlier lines of a fault that it gave to this pass, and needs only its end.
+  fileprivate func activityToKeep(of container: ContainerInspection, isFaultOpen: Bool) -> Activity?
+  {
+    guard let present = presentActivities[container.service],
+      containers[container.service]?.count ?? 0 <= 1
+    else { return activity(of: container) }
+    return isFaultOpen ? present : activities[container.service]
+  }
 }
 
 extension ExaminedStack {
@@ -137,9 +146,10 @@ extension ExaminedStack {
     let logged = Dictionary(
       grouping: findings.all.filter { found in found.kind == .log }, by: \.service)
     return zip(chosen, engine.timelines(of: chosen)).map { container, timeline in
+      let isOpen = health.services[container.service]?.status.state.isTrouble == true
       var log = KeptLog(
         id: container.id, name: container.name, service: container.service, seen: now,
-        activity: pass.activity(of: container) ?? Activity())
+        activity: pass.activityToKeep(of: container, isFaultOpen: isOpen) ?? Activity())
       log.container = timeline
       log.image = container.image
       log.findings = logged[container.service] ?? []

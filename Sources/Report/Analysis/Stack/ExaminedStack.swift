@@ -27,7 +27,7 @@ final class ExaminedStack {
     _ knowledge: TriageKnowledge, heedsComposeFile: Bool
   ) {
     var (evidence, product) = (given, analyzer)
-    let logged = pass.matcher.findings
+    let logged = pass.findings
     evidence.engine.lastLogTime = (pass.logs.map(\.last) + [evidence.now]).compactMap { $0 }.max()
     model = evidence.model(logged: logged, logs: pass.logs)
     places = ServicePlaces(model, evidence)

@@ -89,6 +89,9 @@ final class StackTimelines {
         composed[name]?.ports.isEmpty == false
       timeline.isMeantToRun = inspections[name].map(stack.model.isMeantToRun) ?? false
       timeline.isListening = listening[name]
+      timeline.isLogUnread =
+        activities[name] == nil && !signatures.ignored.covers("container/log-unreadable", of: name)
+        && (evidence.unreadLogs.contains(name) || inspections[name]?.unreadableLogDriver != nil)
       timeline.isWanted = isWanted(name, runningProjects)
       timeline.dependencies = stack.model.dependencies(of: name)
       if let activity = activities[name] {

@@ -218,6 +218,10 @@ struct Reason {
     return Reason("has only just restarted\(status ?? "")", since: facts.container?.started)
   }
 
+  static func logUnread(_ facts: ServiceFacts) -> Reason {
+    Reason("runs, but its log was not read, and no health check shows that it works")
+  }
+
   static func recovered(_ facts: ServiceFacts) -> Reason {
     let trouble = facts.pastTrouble
     let past = trouble?.kind == .down ? trouble?.cause.text : nil

@@ -79,6 +79,10 @@ enum ServiceTable {
     Row(.exitedAlone, (.unknown, Reason.exitedAlone)) { $0.hasExitedAlone },
     // A server has had five requests, and has answered each with 404.
     Row(.neverServed, (.unknown, Reason.neverServed)) { $0.timeline.hasOnlyRefused },
+    // `logging: {driver: none}` on a service without a health check.
+    Row(.logUnread, (.unknown, Reason.logUnread)) { facts in
+      facts.timeline.isLogUnread && facts.timeline.isRunning && !facts.timeline.isProbed
+    },
     // A database logged 16 refused logins, and none since the repair.
     Row("works-again", (.recovered, Reason.recovered)) { $0.works && $0.pastTrouble != nil },
     // The container runs, or the log has `Ready to accept connections`.

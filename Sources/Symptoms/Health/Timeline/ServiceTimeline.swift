@@ -65,6 +65,8 @@ package struct ServiceTimeline: Equatable, Sendable {
   /// Nil without engine data.
   package var container: ContainerTimeline?
   package var log = Log()
+  /// Whether its log is missing, or cannot be read.
+  package var isLogUnread: Bool = false
   /// The counts over its whole log.
   @Indirect package var activity: Activity = Activity()
   /// The counts of each container, if it has several.

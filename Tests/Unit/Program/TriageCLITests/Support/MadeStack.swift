@@ -25,6 +25,8 @@ struct MadeStack {
     let mount = mounting.map {
       #"{"Type":"bind","Source":"/srv/x","Destination":"\#($0)","RW":true}"#
     }
+    // A silent container has a log too.
+    files["logs/\(service).log", default: ""] += ""
     containers.append(
       """
       {"Id":"\(service)","Name":"/\(project)-\(service)-1","Created":"\(Self.time(created))",
