@@ -262,13 +262,13 @@ formats:
       - line: '{"logger":"http.log.access","request":{"method":"GET","uri":"/"},"duration":0.25,"status":200}'
         gives: {duration: 0.25}
 
-  # Some releases of Caddy give the level `error` to every status from 400.
-  - match: ['"logger":"http.log.access{}"handled request"{}"status":4', 'http.log.access{}handled request{}"status": 4']
+  # Caddy derives the level of an access line from its status, and logs its own errors as `http.log.error`.
+  - match: ['"logger":"http.log.access{}"handled request"', 'http.log.access{}handled request{}"status": ']
     level: info
     examples:
       - line: '{"level":"error","logger":"http.log.access","msg":"handled request","request":{"method":"GET","uri":"/a"},"status":404}'
         gives: {level: info, isError: false}
-      - line: '{"level":"error","logger":"http.log.access","msg":"handled request","request":{"method":"GET","uri":"/a"},"status":502}'
+      - line: '{"level":"error","logger":"http.log.error","msg":"no upstreams available","request":{"method":"GET","uri":"/a"},"status":503}'
         gives: {level: error}
 
   # Envoy, HAProxy and Caddy, when the client left before any response. Traefik writes 0 for a WebSocket,

@@ -103,7 +103,8 @@ package struct LogAnalysis: Sendable {
     let choice = LineRanking(
       records: activity.records, ready: ready?.last ?? 0, hasEnded: hasEnded, end: end)
     let ranked = choice.ranked(
-      lines + classifier.loopbackListeners(activity)
+      (loop == nil ? lines : Self.preferringLastStep(lines))
+        + classifier.loopbackListeners(activity)
         + [exits.hasRecovered ? nil : EndStatus.line(of: activity)].compactMap { $0 })
     let scans = PathScans(activity)
     var indexOfRecord: [String: Int] = [:]
@@ -172,6 +173,16 @@ package struct LogAnalysis: Sendable {
       route.openRefusals?.count ?? 0 >= HealthPolicy.minRepeats
     }
     return !isAnyRefusedInSeries && routes.map(\.successes).reduce(0, +) > group.count
+  }
+
+  /// Of a start that repeats without any error, the last line says how far it gets.
+  private static func preferringLastStep(_ lines: [ClassifiedLine]) -> [ClassifiedLine] {
+    guard lines.allSatisfy(\.isPlain),
+      let last = lines.indices.max(by: { left, right in lines[left].last < lines[right].last })
+    else { return lines }
+    var preferred = lines
+    preferred[last].score += 1
+    return preferred
   }
 
   /// Python prints the frames from the one that has caught an exception.

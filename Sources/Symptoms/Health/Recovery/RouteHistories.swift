@@ -25,6 +25,8 @@ struct RouteHistories {
     for route in routes {
       guard let failures = route.unresolvedFailures, failures.meets(burst) else { continue }
       guard route.partialFailure == nil else { return false }
+      // No success divides the faults of a route that always refuses, so a later one is another.
+      if !recoveredAtEnd.isEmpty, route.hasGivenUsualRefusal(after: burst.last) { continue }
       let beganWithOthers = recoveredAtEnd.contains { run in
         run.first.seconds(since: failures.first) ?? 0 <= max(OutagePolicy.lead, run.tolerance)
       }

@@ -53,6 +53,16 @@ package struct RouteHistory: Sendable {
     route.responses.filter { responses in responses.outcome == .done }.compactMap(\.last).max()
   }
 
+  /// Whether it has never succeeded, and has refused a request in its usual way since a record.
+  func hasGivenUsualRefusal(after place: Occurrence) -> Bool {
+    guard route.successes == 0, let all = route.usage?.refusals else { return false }
+    return all.contains { refusals in
+      let last: Int = refusals.runs.kept.last?.last.record ?? 0
+      return refusals.kind == .otherRefusal && refusals.beforeFailure >= HealthPolicy.minRepeats
+        && last > place.record
+    }
+  }
+
   /// The refusals that no success has followed.
   package var unresolvedRefusals: Burst? {
     route.openRefusals.flatMap { run in hasSucceeded(after: run.last) ? nil : run }

@@ -63,8 +63,10 @@ extension OutageOnset {
 
   /// A program that ends because its own server is gone is no root.
   var endedServer: String? {
-    ended.first { service in
-      mayCause(service.name)
+    // One that has logged the refusals itself was running.
+    let refusing: Set<String> = outage.isOfRefusals ? outage.services : []
+    return ended.first { service in
+      mayCause(service.name) && !refusing.contains(service.name)
         && !lines.contains { $0.name == service.name && !$0.symptom.peers.isEmpty }
     }?.name
   }

@@ -7,8 +7,7 @@ extension SymptomFacts {
   /// A known failure stays one, whatever the application answers.
   var isHandled: Bool {
     guard symptom.kind == .line, symptom.isException, level == .error, !hasCrashed, !namesJob,
-      !symptom.isKnownFault, [nil, .programBug].contains(symptom.failureClass),
-      let error = symptom.group?.error,
+      !symptom.isKnownFault, let error = symptom.group?.error, mayComeFromInput(error),
       !(error.outer + [error.message]).contains(where: WorkSign.unhandled.isIn)
     else { return false }
     let occurrences = symptom.recent.suffix(HealthPolicy.minRepeats) + [symptom.last]
@@ -20,6 +19,13 @@ extension SymptomFacts {
       client.isProxy && (client.isLogOnly || client.dependencies.contains(service.name))
         && occurrences.allSatisfy { moment in isAnswered(at: moment, by: client.activity) }
     }
+  }
+
+  /// A value that cannot be parsed may be a client's as well as a setting.
+  private func mayComeFromInput(_ error: LoggedError) -> Bool {
+    guard let known = symptom.failureClass, known != .programBug else { return true }
+    return known == .settingInvalid
+      && (error.type == "ValueError" || error.type == "NumberFormatException")
   }
 
   private func isAnsweredInOwnLog(_ moment: Moment) -> Bool {
