@@ -102,6 +102,12 @@ final class ContainerLines {
     return held.count < (trace == .exception ? TraceRules.maxHeldLines : 4)
   }
 
+  /// Whether a blank line lies within an error, as .NET's logger shows by indenting it like the others.
+  func isContinued(byBlank line: ByteText) -> Bool {
+    line.count >= indent + 4 && trace == .none && lineCount > 1 && held.isEmpty
+      && lineCount < RecordAssembler.lineLimit && TraceRules.awaitsException(header.level)
+  }
+
   func noteFirstLine(_ text: ByteText) {
     guard trace == .none else { return linesThatMayResume = 0 }
     if text.skippingBlanks(from: 0) < text.count { linesThatMayResume -= 1 }

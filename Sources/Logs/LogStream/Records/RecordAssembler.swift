@@ -148,6 +148,10 @@ final class RecordAssembler {
   private func acceptBlank(
     _ text: ByteText, _ origin: LineOrigin, _ container: ContainerLines, _ body: (Record) -> Void
   ) {
+    if container.origin != nil, container.isContinued(byBlank: text) {
+      cutRecordBytes += container.extend(text, origin, .none)
+      return
+    }
     if container.origin != nil, container.mayHoldBlank {
       return container.hold(text, origin, container.trace, isBlank: true)
     }

@@ -1,7 +1,8 @@
 # The log begins in the middle of a trace; only the whole error after it is listed and quoted.
 - run: logtriage ./sweeper.log --width 300
+  first-line:
+    has: [PostgresException, parcel_queue]
   output:
-    has: parcel_queue
     lacks: End of stack trace
 - run: logtriage errors ./sweeper.log --width 300
   output:

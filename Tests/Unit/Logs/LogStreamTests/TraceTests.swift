@@ -300,6 +300,12 @@ struct TraceTests {
     #expect(records(warning + "\n  File \"a.py\", line 1, in f\n    g()\n").count == count)
   }
 
+  @Test(arguments: [("      ", 1), ("", 2)])
+  func anIndentedBlankLineLiesWithinAnError(blank: String, count: Int) {
+    let text = "fail: Shop.Till[0]\n      no table\n\(blank)\n      POSITION: 7\n"
+    #expect(records(text).count == count)
+  }
+
   @Test("a crash after a mere note is its own record")
   func crashAfterNote() {
     let found = records(
