@@ -123,8 +123,8 @@ struct LineRanking {
 extension ClassifiedLine {
   /// Whether it is of an error that gives a reason.
   fileprivate var isOwnError: Bool {
-    candidate.errorKey?.isWarning == false && !candidate.isHarmless && !isHarmless && !isPlain
-      && !isFrame && !isSummary
+    candidate.errorKey?.isWarning == false && !isHarmless && !isPlain && !isFrame && !isSummary
+      && (!candidate.isHarmless || isException)
   }
 
   /// Whether it is of a warning, or of a record that is only a piece of an error.
