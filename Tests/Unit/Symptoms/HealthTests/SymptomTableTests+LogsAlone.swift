@@ -112,6 +112,23 @@ extension SymptomTableTests {
     Case("a node's start without clients", node, at: 200, .current, "ends-excerpt"),
   ]
 
+  /// What the answers of a server say about its symptoms.
+  static let answers: [Case] = [
+    Case(
+      "an exception in a request that succeeds",
+      server.logs(bug, at: [100]).logs(.request(status: 200), at: [100.1]), at: 110, .background,
+      "handled"),
+    Case(
+      "the same in each request",
+      server.logs(bug, every: 1, 100...130).logs(.request(status: 200), every: 1, 100.1...130.5),
+      at: 131, .unconfirmed, "handled-each-time"),
+    Case(
+      "three requests, all dropped",
+      server.logs(.requests(.refusedRequests), at: [100, 101, 102])
+        .logs(.request(status: 444), at: [100.1, 101.1, 102.1]),
+      at: 110, .unconfirmed, "only-refusals"),
+  ]
+
   private static let bug = MadeTimeline.Entry.bad("TypeError") { symptom in
     let error = LoggedError(message: "", frame: StackFrame(path: "/app/jobs.py", line: 3))
     symptom.group = ErrorGroup(

@@ -297,7 +297,7 @@ struct SymptomTableTests {
   ]
 
   static let all: [Case] =
-    knownWarnings + runs + time + proportion + requests + withoutTimes + others + order
+    answers + knownWarnings + runs + time + proportion + requests + withoutTimes + others + order
     + healthChecks + workSince
     + ownWork + shutdowns + laterRuns + otherWork + waits + serverStarts
 

@@ -19,8 +19,8 @@ struct ProjectHistoryTests {
   private static func history(after action: String) -> ProjectHistory {
     var history = ProjectHistory()
     let inspection = """
-      [{"Id":"old","Name":"/shop-web-1","State":{},"Config":{"Env":["DB_PASSWORD=Kx93-hidden-Pw"],
-      "Labels":{"com.docker.compose.service":"web"}}}]
+      [{"Id":"old","Name":"/shop-web-1","State":{"Status":"running"},
+      "Config":{"Env":["DB_PASSWORD=Kx93-hidden-Pw"],"Labels":{"com.docker.compose.service":"web"}}}]
       """
     history.add(container: "old", name: "shop-web-1", inspection: Array(inspection.utf8))
     let text = "2026-01-01T10:00:00.000000000Z ERROR no login with password=Zq71-logged-Pw\n"
