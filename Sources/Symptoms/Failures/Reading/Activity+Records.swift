@@ -81,7 +81,7 @@ extension Activity {
   ) {
     let sort: LineKinds.Sort =
       switch event.mark {
-      case .failure: event.isAccessLine || event.isOnlyFailedRequest ? .request : .failure
+      case .failure: event.isAccessLine ? .request : .failure
       case .ready: .ready
       case .activity: .start
       case nil: .other
@@ -104,15 +104,6 @@ extension Activity {
       (sample.signatures, sample.frame, sample.errorKey) = (signatures(), frame, event.errorKey)
       if isFirst { sample.namedLevel = LineLevel(event.namedLevel) }
     }
-  }
-}
-
-extension LogEvent {
-  /// Whether a structured line has its level only for the status of its request, and no error of its own.
-  fileprivate var isOnlyFailedRequest: Bool {
-    guard let work, case .served = work.category else { return false }
-    return work.status != nil && work.outcome == .failed && errorKey == nil
-      && !record.fields.isEmpty
   }
 }
 

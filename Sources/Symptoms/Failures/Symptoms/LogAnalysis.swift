@@ -127,6 +127,12 @@ package struct LogAnalysis: Sendable {
       accessLines.contains(entry.symptom.last.record) && entry.symptom.failureClass == nil
         && entry.lines.first?.recordLevel ?? .error < .error && activity.unit != .job
     }
+    // A line that is an error only by its status ends when its route succeeds again.
+    let ended: Set<Int> = Self.failuresBeforeSuccess(in: activity)
+    entries.removeAll { entry in
+      guard let line = entry.lines.first, line.candidate.errorKey == nil else { return false }
+      return ended.contains(entry.symptom.last.record) && entry.symptom.failureClass == nil
+    }
     // A server may log a step of a protocol as an error, or warn in the record before it.
     entries.removeAll { entry in
       let reach = entry.lines.first?.recordLevel == .warning ? 1 : 0
@@ -143,6 +149,15 @@ package struct LogAnalysis: Sendable {
       contentsOf: requests.symptoms.map { Entry(symptom: $0.symptom, request: $0.line) },
       at: shownCount
     )
+  }
+
+  /// The records of the last failures of routes that have succeeded since.
+  ///
+  /// The records of replicas are not in the order of time, and a job's line has its own error.
+  private static func failuresBeforeSuccess(in activity: Activity) -> Set<Int> {
+    guard !activity.hasReplicas, activity.unit == .request else { return [] }
+    guard activity.routes.allSatisfy({ route in route.openFailures == nil }) else { return [] }
+    return Set(activity.routes.compactMap { route in route.failures.kept.last?.last.record })
   }
 
   /// The symptoms, the most relevant first.

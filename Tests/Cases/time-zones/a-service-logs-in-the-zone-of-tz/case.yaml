@@ -5,7 +5,7 @@
     has: [no template, "12:00:06"]
 - run: logtriage view ./compose.yaml ./utc.log --service mail
   output:
-    has: 12:00:06.000
+    has: "12:00:06.000"
 # Without the project, the filter may have dropped the errors.
 - run: logtriage ./local.log --since 10m
   status: 3
