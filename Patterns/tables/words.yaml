@@ -442,7 +442,8 @@
 
 # ErrorReading: how the lines begin that only divide a trace
 - name: errors/separators
-  words: ["--- End of ", "Original Stack Trace:", "Error has been observed at the following", "Exception data:",
+  words: ["--- End of ", "End of stack trace ", "End of inner exception ", "Original Stack Trace:",
+    "Error has been observed at the following", "Exception data:",
     "During handling of the above exception", "The above exception was the direct cause"]
 
 # ErrorReading: how the sections of a program's help begin, in lower case

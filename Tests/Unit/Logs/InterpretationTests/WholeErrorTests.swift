@@ -47,7 +47,7 @@ struct WholeErrorTests {
 
   @Test(arguments: errors) func anErrorHasAllItsLinesAndNoOther(lines: [String]) {
     let shown = Self.events([Self.note] + lines + ["the next cart"]).filter(\.event.isError)
-    let wanted = lines.filter { !$0.isEmpty && $0 != Self.note }
+    let wanted = lines.filter { $0 != Self.note }
     #expect(shown.map(\.text).joined(separator: "\n") == wanted.joined(separator: "\n"))
   }
 
