@@ -17,9 +17,19 @@ extension ErrorList.Entry {
     guard id != nil, code == nil || code?.location == other.code?.location else { return false }
     if id == other.id || code != nil && error.type == other.error.type { return true }
     guard !other.isWarning, isOfSameTime(as: other) else { return false }
+    return givesReason(of: other)
+      || service == other.service
+        && (isFragment || isExitNotice || isNext(to: other) || endsWith(other))
+  }
+
+  /// Whether it is an outer exception of another error, or a line that repeats its message.
+  private func givesReason(of other: Self) -> Bool {
+    let words = ErrorWords(error.text)
     // A client and its server word one failure differently, but log it at the same moments.
-    guard service == other.service else { return isSimultaneous(with: other) }
-    return isFragment || isExitNotice || isNext(to: other) || endsWith(other)
+    let isAnswer = service != other.service && isSimultaneous(with: other)
+    return ([other.error.text, other.error.message] + other.error.outer).contains { message in
+      words.sharesReason(with: ErrorWords(message), atSameMoments: isAnswer)
+    }
   }
 
   /// Whether it is a plain line that stands next to the first and the last line of another error.

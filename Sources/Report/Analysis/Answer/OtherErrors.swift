@@ -77,8 +77,13 @@ struct OtherErrors {
   /// Whether a quote has its text, or the size of an incident counts these failed responses.
   private func isTold(_ entry: ErrorList.Entry) -> Bool {
     let notes = faults.isEmpty ? report.assessment.services.flatMap(\.notes) : []
-    let texts = notes + faults.flatMap(\.quotes).map(\.evidence.text)
-    if texts.contains(where: { text in text.hasSuffix(entry.error.text) }) { return true }
+    let quotes = faults.flatMap(\.quotes)
+    let texts = notes + quotes.map(\.evidence.text) + quotes.compactMap(\.details)
+    let words = ErrorWords(entry.error.text)
+    let isQuoted = texts.contains { text in
+      text.hasSuffix(entry.error.text) || words.contains(ErrorWords(text))
+    }
+    if isQuoted { return true }
     guard entry.responseStatus != nil else { return false }
     return faults.contains { fault in
       fault.services.contains(entry.service) && (fault.countedWork != nil || fault.errors.isEmpty)

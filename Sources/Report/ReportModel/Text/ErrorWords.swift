@@ -1,4 +1,4 @@
-/// The words of a message, so that a report does not print one reason twice.
+/// The words of a message, for recognising one error in the different lines that pass it on.
 ///
 /// Each program that passes an error on puts its own words in front, so the reason stays at the end.
 package struct ErrorWords {
@@ -6,6 +6,8 @@ package struct ErrorWords {
 
   /// Shorter endings, such as `no such file or directory`, are common to many different errors.
   private static let minWordsOfReason = 6
+  /// Enough for two lines that were also logged at the same moments.
+  private static let minWordsOfPhrase = 4
   /// A line with fewer words, such as `Exception trace:`, says nothing by itself.
   private static let minWordsOfSentence = 3
   private static let maxWords = 200
@@ -40,11 +42,13 @@ package struct ErrorWords {
   }
 
   /// Whether one message contains the other, or ends with a reason that the other one also gives.
-  package func sharesReason(with other: ErrorWords) -> Bool {
+  ///
+  /// Lines that were logged at the same moments need a shorter ending.
+  package func sharesReason(with other: ErrorWords, atSameMoments: Bool = false) -> Bool {
     guard !words.isEmpty, words != other.words else { return !words.isEmpty }
     let (shorter, longer) = words.count < other.words.count ? (self, other) : (other, self)
     if longer.contains(shorter) { return true }
-    let length = Self.minWordsOfReason
+    let length = atSameMoments ? Self.minWordsOfPhrase : Self.minWordsOfReason
     // Messages that also begin alike differ in a value, such as a host or a column.
     guard shorter.words.count >= length, words.first != other.words.first else { return false }
     return words.contains(other.words.suffix(length)) || other.words.contains(words.suffix(length))
