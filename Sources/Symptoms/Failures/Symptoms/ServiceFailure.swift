@@ -106,8 +106,13 @@ package struct ServiceFailure: Sendable {
       } ?? false
     }
     let exception = errors.first { entry in
-      own?.error.type == nil && entry.symptom.group?.error.type != nil
-        && (isWarning || entry.lines[0].score > best.score - LineRanking.minScore)
+      guard own?.error.type == nil, let error = entry.symptom.group?.error, error.type != nil else {
+        return false
+      }
+      // A known line is an error of its own, unless it passes this one on.
+      let isNear = entry.lines[0].score > best.score - LineRanking.minScore
+      return isWarning
+        || (best.knownClass == nil ? isNear : best.messageText.contains(error.message))
     }
     return (ofWork ?? exception)?.lines[0]
   }
