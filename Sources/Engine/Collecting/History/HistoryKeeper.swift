@@ -41,7 +41,9 @@ package struct HistoryKeeper {
       guard let index = project.store.index() else { continue }
       let present = Set(project.containers.map(\.id))
       let deleted = index.logs.filter { entry in
-        let isRotated = logStarts[entry.id]?.seconds(since: entry.start) ?? 0 > Sighting.tolerance
+        // Even the first seconds of a log may have had its fault.
+        let tolerance: Double = entry.hasTrouble ? 0 : Sighting.tolerance
+        let isRotated = logStarts[entry.id]?.seconds(since: entry.start) ?? 0 > tolerance
         return project.has(entry.service) && (!present.contains(entry.id) || isRotated)
       }
       history.logs += deleted.compactMap { entry in project.store.log(entry.id) }

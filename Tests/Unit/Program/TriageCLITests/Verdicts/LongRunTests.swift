@@ -14,7 +14,10 @@ struct LongRunTests {
   private static func report(_ lines: [String], inspect: String? = nil) throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("db.log", lines.joined(separator: "\n") + "\n")
-    if let inspect { try folder.write("inspect.json", inspect) }
+    if let inspect {
+      try folder.write("inspect.json", inspect)
+      try folder.write("api.log", "")
+    }
     let output = withExtendedLifetime(folder) {
       AnalyzeCommand.run(arguments: [folder.path]).output
     }

@@ -43,13 +43,13 @@ struct ViewCommandTests {
 
   @Test func eachRecordIsOneObject() throws {
     var files = Self.shop
-    files["odd.log"] = Self.stamped([(9, "a \"b\" \\ \u{7} \u{202e} ##[error]")])
+    files["odd.log"] = Self.stamped([(9, "a \"b\" \\ \u{1} \u{202e} ##[error]")])
     let objects = try Self.run(files, ["--json"]).output.split(separator: "\n").map {
       try #require(try JSONSerialization.jsonObject(with: Data($0.utf8)) as? [String: Any])
     }
     #expect(objects.count == 7 && objects[0]["message"] as? String == "ready")
     #expect(objects[0]["fields"] as? [String: String] == ["port": "80", "mode": "a b"])
-    #expect(objects[6]["message"] as? String == "a \"b\" \\ \u{7} \u{202e} ##[error]")
+    #expect(objects[6]["message"] as? String == "a \"b\" \\ \u{1} \u{202e} ##[error]")
   }
 
   @Test func anExitFollowsTheLastLineOfItsRun() throws {
