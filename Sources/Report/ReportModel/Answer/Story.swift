@@ -60,8 +60,12 @@ package struct Story: Sendable {
     /// The deciding words of its line; of a long line, only the exception.
     package func lineText(width: Int) -> String? {
       guard let text = line?.evidence.text else { return nil }
-      if let error = group?.error, error.type != nil, text.count > width {
-        return DecidingWords.of(error, width: width)
+      if let group {
+        // The group has the whole of a message that goes on in further lines.
+        let isBegun = group.sample.text == text && group.error.message.count > text.count
+        if isBegun || group.error.type != nil && text.count > width {
+          return DecidingWords.of(group.error, width: width)
+        }
       }
       return DecidingWords.of(text, keywords: [], width: width)
     }
