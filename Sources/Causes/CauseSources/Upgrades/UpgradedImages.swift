@@ -88,7 +88,11 @@ package struct UpgradedImages: CauseSource {
     let phrases = ["unknown", "unrecogni", "not found", "no longer", "removed", "not defined"]
     let known = stack.workspace?.services[line.service]
     let isEdited = (known?.files ?? []).contains { $0.saved > known?.imageTime ?? $0.saved }
-    guard line.failureClass == .settingInvalid, line.places.first?.replacement == nil,
+    let namesSetting = ["option", "flag", "setting", "parameter", "directive"].contains { word in
+      text.contains(word)
+    }
+    guard line.failureClass == .settingInvalid || line.failureClass == nil && namesSetting,
+      line.places.first?.replacement == nil,
       phrases.contains(where: { text.contains($0) }),
       let service = stack.project?[service: line.service], service.build == nil,
       let image = service.image.map({ ImageReference($0.value) }), !image.hasDigest,

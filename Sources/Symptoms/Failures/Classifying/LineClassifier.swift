@@ -156,7 +156,8 @@ struct LineClassifier {
   func classified(_ chosen: ClassifiedLine) -> ClassifiedLine {
     var line = completed(chosen)
     // A message with advice is recognised even where the reason at its end is unknown.
-    let isRecognised = line.quality == .hint ? line.advice != nil : !line.isPlain
+    let isAdvised = line.advice.map { $0.isHint || $0.rule.failureClass == line.failureClass }
+    let isRecognised = line.quality == .hint ? isAdvised == true : !line.isPlain
     guard line.reportsFailure, isRecognised else {
       (line.failureClass, line.quality) = (nil, .none)
       return line

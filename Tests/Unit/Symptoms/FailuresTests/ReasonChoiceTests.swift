@@ -38,7 +38,8 @@ struct ReasonChoiceTests {
 
   @Test(arguments: [("/dev/ttyUSB0", FailureClass.deviceMissing), ("/dev/shm/x", .fileMissing)])
   func whatIsMissingBelowDevIsADevice(path: String, known: FailureClass) {
-    #expect(Self.first("error: no till in \(path)")?.failureClass == known)
+    let activity = SampleLog.activity(["error: no till in \(path)"])
+    #expect(AnalysedLog(activity, images: ["acme/shop"]).decisive?.failureClass == known)
   }
 
   @Test func aLineLikeNoKnownOneHasNoClass() {

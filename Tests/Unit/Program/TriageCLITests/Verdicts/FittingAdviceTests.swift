@@ -105,7 +105,8 @@ struct FittingAdviceTests {
         stack.log("app", at: 1, line)
       }
     }
-    #expect(try stack.report("--json").contains("file-missing") != isRejected)
+    let report = try stack.report("--json")
+    #expect(report.contains("setting-invalid") == isRejected && !report.contains("file-missing"))
   }
 
   @Test(arguments: [("exec format error", false), ("no such file or directory", true)])

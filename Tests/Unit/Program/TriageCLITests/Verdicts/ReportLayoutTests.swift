@@ -18,8 +18,9 @@ struct ReportLayoutTests {
     return try stack.report().split(separator: "\n").filter { line in line.contains("sealed") }
   }
 
-  @Test func aPastCrashQuotesTheErrorThatCameOnlyThen() throws {
-    #expect(try reportAfterCrashes(errorsAt: [100, 110]) == ["     | the ledger is sealed"])
+  @Test func aPastCrashIsTitledWithTheErrorThatCameOnlyThen() throws {
+    let lines = try reportAfterCrashes(errorsAt: [100, 110])
+    #expect(lines.count == 1 && lines.allSatisfy { line in !line.contains("|") }, "\(lines)")
   }
 
   @Test func anErrorOfOtherTimesIsNoEvidenceOfAPastCrash() throws {

@@ -39,12 +39,14 @@ struct ReportedTimeTests {
 
   @Test func oneRefusedLoginDoesNotExplainLaterErrors() throws {
     let report = try endedErrors(refusedLogin: 292)
-    #expect(report.hasPrefix("RECOVERED") && !report.contains("| password auth"), "\(report)")
+    #expect(
+      report.hasPrefix("RECOVERED") && !report.contains("db failed: password auth")
+        && !report.contains("| password auth"), "\(report)")
   }
 
   @Test func aRefusedLoginAtTheStartOfTheErrorsIsQuoted() throws {
     let report = try endedErrors(refusedLogin: 300)
-    #expect(report.contains("| password authentication"), "\(report)")
+    #expect(report.contains("db failed: password authentication"), "\(report)")
   }
 
   /// The past incidents of a client that crashed once, and whose logins its server refused for a while.

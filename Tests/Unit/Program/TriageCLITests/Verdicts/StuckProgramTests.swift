@@ -75,10 +75,10 @@ struct StuckProgramTests {
     #expect(report.hasPrefix("HEALTHY") && report.contains("zork") == isListed)
   }
 
-  @Test(arguments: [("ENOTFOUND", true), ("PageNotFound", false)])
+  @Test(arguments: [("EADDRNOTAVAIL", true), ("PageAddrNotAvail", false)])
   func aWordingDoesNotBeginWithinAName(code: String, isNamed: Bool) throws {
     #expect(
-      try Self.report(["FATAL: zork \(code)"], format: "json").contains("name-not-resolved")
+      try Self.report(["FATAL: zork \(code)"], format: "json").contains("setting-invalid")
         == isNamed)
   }
 

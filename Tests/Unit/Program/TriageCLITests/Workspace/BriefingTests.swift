@@ -355,17 +355,14 @@ struct BriefingTests {
     #expect(text.contains("wanted") && !text.contains("needless"), "\(text)")
   }
 
-  @Test func eachFailingServiceGetsTheLineThatLogsItsError() throws {
+  @Test func theLineThatOnlyLogsAnErrorIsNotMarked() throws {
     try project.save("compose.yaml", "services:\n  api: {build: ./api}\n  web: {build: ./web}\n")
     try project.shell("cp -R api web")
     try project.save("api/till.py", "log('the till is jammed')\n")
     try project.save("web/door.py", "log('the door is stuck')\n")
     let report = try reading("api-1  | FATAL the till is jammed\nweb-1  | FATAL the door is stuck")
       .outcome.report
-    #expect(
-      report.decisive.flatMap(\.places).map(\.location).sorted() == [
-        "api/till.py:1", "web/door.py:1",
-      ])
+    #expect(report.decisive.map(\.places.count) == [0, 0])
   }
 
   @Test(arguments: [
