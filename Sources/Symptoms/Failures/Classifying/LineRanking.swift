@@ -124,12 +124,12 @@ extension ClassifiedLine {
   /// Whether it is of an error that gives a reason.
   fileprivate var isOwnError: Bool {
     candidate.errorKey?.isWarning == false && !isHarmless && !isPlain && !isFrame && !isSummary
-      && (!candidate.isHarmless || isException)
+      && (!candidate.isHarmless || isException) && messageText.contains(" ")
   }
 
-  /// Whether it is of a warning, or of a record that is only a piece of an error.
+  /// Whether its program calls it a warning, or it is of a record that is only a piece of an error.
   fileprivate var isAside: Bool {
-    candidate.level == .warning
+    candidate.level == .warning && statedLevel == .warning
       || candidate.errorKey == nil && candidate.messageText.first?.isWhitespace == true
   }
 }
