@@ -17,7 +17,10 @@ extension BundleReading {
     let unadvised = FaultSelection(report).faults.filter { fault in fault.remedy == nil }
     outcome.report.instructions = unadvised.prefix(Self.maxErrors).compactMap { fault in
       guard let quote = fault.quotes.first, quote.evidence.line != nil else { return nil }
-      let logged = reader.passage(around: quote.evidence)?.message ?? []
+      // A notice of deprecation has an instruction too, which is about no failure.
+      let logged = (reader.passage(around: quote.evidence)?.message ?? []).filter { line in
+        !line.contains("deprecat")
+      }
       let lines = logged + [quote.evidence.text] + (quote.group?.error.outer ?? [])
       if let sentence = lines.firstResult(LoggedAdvice.instruction) {
         return LoggedInstruction(beside: quote.evidence, sentence, isLink: false)

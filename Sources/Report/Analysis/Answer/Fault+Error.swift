@@ -43,6 +43,15 @@ extension Fault {
     {
       logged = LoggedError(message: reason)
     }
+    // The innermost exception may lack the host or file that an outer one names.
+    if let inner = logged, let object = self.error?.objects.first, !inner.text.contains(object),
+      self.error?.failureClass ?? .programBug != .programBug,
+      let outer = inner.outer.last(where: {
+        $0.contains(object) && quotes[0].evidence.text.contains($0)
+      })
+    {
+      logged = LoggedError(message: outer)
+    }
     guard let error = logged ?? code.map({ code in LoggedError(message: code.error) }) else {
       return
     }

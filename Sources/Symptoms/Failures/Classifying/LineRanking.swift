@@ -128,8 +128,10 @@ extension ClassifiedLine {
   }
 
   /// Whether its program calls it a warning, or it is of a record that is only a piece of an error.
+  ///
+  /// A driver may only warn of a refused login, and the exception that follows then hides the reason.
   fileprivate var isAside: Bool {
-    candidate.level == .warning && statedLevel == .warning
+    candidate.level == .warning && statedLevel == .warning && knownClass != .wrongCredentials
       || candidate.errorKey == nil && candidate.messageText.first?.isWhitespace == true
   }
 }

@@ -95,7 +95,8 @@ package struct ServiceFailure: Sendable {
     _ failsWork: (ErrorGroup) -> Bool
   ) -> ClassifiedLine? {
     let own = errors.first { entry in entry.lines[0].first == best.first }?.symptom.group
-    let isWarning = best.candidate.errorKey?.isWarning == true
+    let isWarning =
+      best.candidate.errorKey?.isWarning == true && best.knownClass != .wrongCredentials
     guard best.knownClass ?? .programBug == .programBug || isWarning && best.quality < .knownError
     else { return nil }
     let isOfOtherWork = own.map(failsWork) != true && (best.knownClass == nil || isWarning)
