@@ -30,6 +30,12 @@ extension SymptomFacts {
 
   private func isAnsweredInOwnLog(_ moment: Moment) -> Bool {
     let requests = service.activity.lastRequests.all
+    // Some servers log the failed request first, and its trace after it.
+    let previous = requests.last { request in request.record < moment.record }
+    if let previous, !previous.isSuccess, moment.record - previous.record <= HealthPolicy.minRepeats
+    {
+      return false
+    }
     guard let next = requests.first(where: { request in request.record > moment.record }),
       next.record - moment.record <= HealthPolicy.minRepeats
     else { return false }
