@@ -4,7 +4,7 @@
     has: [PostgresException, parcel_queue]
   output:
     lacks: End of stack trace
-- run: logtriage errors ./sweeper.log --width 300
+- run: logtriage errors ./sweeper.log
   output:
     has: PostgresException
     lacks: [End of stack trace, Exception data]
