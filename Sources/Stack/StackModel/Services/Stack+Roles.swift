@@ -86,7 +86,8 @@ extension Stack {
     let isNeeded = services.contains { client in
       client.dependencies.contains { dependency in dependency.service == service.name }
     }
-    let hasPolicy = !["", "no"].contains(container.restartPolicy)
+    // The other policies restart a finished job too, and that loop is a fault of its own.
+    let hasPolicy = container.restartPolicy.hasPrefix("on-failure")
     return (isNeeded || hasPolicy) && !command.contains { word in word.hasSuffix(".sh") }
   }
 

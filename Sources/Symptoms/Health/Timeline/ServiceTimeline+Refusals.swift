@@ -3,10 +3,14 @@ package import Findings
 extension Activity {
   /// Its answers, if it has given several to its clients and all were refusals; else empty.
   ///
-  /// A client that logs only the status of its failed calls names no route, and is no such server.
+  /// A client that logs only its failed calls, as errors or without a route, is no such server.
   package var soleRefusals: [Route.Responses] {
     guard served == nil, failures.count == 0, unit == .request, lastRequests.probes.isEmpty,
       !lastRequests.hasGaps
+    else { return [] }
+    let last = lastRequests.all.last?.record
+    guard
+      !errors.all.contains(where: { group in !group.key.isWarning && group.last.record == last })
     else { return [] }
     let answers = routes.filter { route in route.text.contains("/") }.flatMap(\.responses)
     let refusals = answers.filter { responses in responses.outcome == .refused }
