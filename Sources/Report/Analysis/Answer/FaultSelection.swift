@@ -52,9 +52,14 @@ struct FaultSelection {
     }
     for index in faults.indices {
       let root = faults[index].cause?.incident ?? faults[index].services.first
+      if faults[index].cause == nil, let hint = hint(for: root) {
+        faults[index].remedy = hint
+        // The rule may be about the error of another service of the incident.
+        let advised = assessment.cause(of: hint).flatMap(report.error)
+        if advised?.service != faults[index].error?.service { faults[index].quote(advised) }
+      }
       faults[index].findGroups(
         among: faults[index].services.distinct().flatMap { listed[$0] ?? [] })
-      if faults[index].cause == nil { faults[index].remedy = hint(for: root) }
       faults[index].addWorkspace(of: report, root.flatMap { statuses[$0] })
       faults[index].addSubject()
       faults[index].mark(faults[index].error?.places ?? [])

@@ -129,9 +129,11 @@ extension ClassifiedLine {
 
   /// Whether its program calls it a warning, or it is of a record that is only a piece of an error.
   ///
-  /// A driver may only warn of a refused login, and the exception that follows then hides the reason.
+  /// A product may only warn of its own failure, and a driver of a refused login; the exception that
+  /// follows then hides the reason.
   fileprivate var isAside: Bool {
     candidate.level == .warning && statedLevel == .warning && knownClass != .wrongCredentials
+      && quality < .knownError
       || candidate.errorKey == nil && candidate.messageText.first?.isWhitespace == true
   }
 }
