@@ -38,7 +38,14 @@ struct ProjectSecrets {
         line.ranges(of: Array(word.utf8))
       }
     }
-    return SealedText(sealing: credentials(in: text, of: path) + words, of: bytes, key: key)
+    let known = credentials(in: text, of: path)
+    // In a URL, the host follows the password without a separator of words.
+    let loginEnds = known.map(\.upperBound).filter { end in bytes[end...].first == UInt8(ascii: "@")
+    }
+    let suspected = words.map { word in
+      word.lowerBound..<(loginEnds.first(where: word.contains) ?? word.upperBound)
+    }
+    return SealedText(sealing: known + suspected, of: bytes, key: key)
   }
 
   /// What the redactor hides, apart from e-mail addresses and other names, which open nothing.
