@@ -95,8 +95,10 @@ package struct ServiceFailure: Sendable {
     _ failsWork: (ErrorGroup) -> Bool
   ) -> ClassifiedLine? {
     let own = errors.first { entry in entry.lines[0].first == best.first }?.symptom.group
+    // A known message is a warning only if its program calls it one.
     let isWarning =
       best.candidate.errorKey?.isWarning == true && best.knownClass != .wrongCredentials
+      && (best.knownClass == nil || best.statedLevel == .warning)
     guard best.knownClass ?? .programBug == .programBug || isWarning && best.quality < .knownError
     else { return nil }
     let isOfOtherWork = own.map(failsWork) != true && (best.knownClass == nil || isWarning)
