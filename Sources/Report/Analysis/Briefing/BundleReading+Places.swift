@@ -21,7 +21,8 @@ extension BundleReading {
         unusedProjectNote = intake.project?.contradiction.map { reason in
           "The files of the project in the folder \(name)/ were not used: \(reason)."
         }
-        return outcome.report.notes += [unusedProjectNote].compactMap(\.self)
+        outcome.report.notes += [unusedProjectNote].compactMap(\.self)
+        return
       }
       project = intake.project
       outcome.report.notes.append(

@@ -1,5 +1,6 @@
-@testable import TriageCLI
 import Testing
+
+@testable import TriageCLI
 
 /// A fault outlasts its lines in the log of a container that still runs.
 struct OpenFaultTests {
