@@ -65,7 +65,7 @@ package struct LogPass {
     for part in whole { secrets.append(part.secrets) }
     let choice = LogChoice(whole.map(\.name), projects: names.projects) { names.services[$0] }
     let byName = Dictionary(whole.map { ($0.name, $0) }) { first, _ in first }
-    for (log, service) in choice.singles {
+    for (log, service) in Self.inJoiningOrder(choice.singles, byName, names) {
       services.insert(service)
       guard let part = byName[log] else { continue }
       if selection?.isWanted(service) == false {
@@ -113,6 +113,23 @@ package struct LogPass {
       EvidenceIntake.unused(
         file.path, "log", "the input has the same part of the log unpacked", bytes: file.entry.size)
     }
+  }
+
+  /// The logs of single containers; those of a service's replicas change places among themselves.
+  private static func inJoiningOrder(
+    _ logs: [(log: LogName, service: String)], _ parts: [LogName: LogPart], _ names: Names
+  ) -> [(log: LogName, service: String)] {
+    var result = logs
+    let ofContainers = logs.indices.filter { index in
+      names.services[LogChoice.stem(of: logs[index].log.fileName)] == logs[index].service
+    }
+    for places in Dictionary(grouping: ofContainers, by: { logs[$0].service }).values {
+      let replicas = places.map { parts[logs[$0].log]?.activities.values.first ?? Activity() }
+      for (place, index) in zip(places, Activity.joiningOrder(of: replicas)) {
+        result[place] = logs[places[index]]
+      }
+    }
+    return result
   }
 
   /// The ranges of each log as one part, in the order of their names.
@@ -178,11 +195,13 @@ package struct LogPass {
     service: (String) -> String?
   ) {
     matcher.merge(part.matcher.renamed(service))
-    // A crashed replica goes last, or the lines of the others would look like its next run.
     let replicas = Activity.markingStops(in: part.activities).sorted { $0.key < $1.key }
-    for (container, activity) in replicas.filter({ !$1.endsWithCrash })
-      + replicas.filter(\.value.endsWithCrash)
-    {
+    let grouped = Dictionary(grouping: replicas) { service($0.key) ?? "" }.sorted {
+      $0.key < $1.key
+    }
+    for (container, activity) in grouped.flatMap({ _, own in
+      Activity.joiningOrder(of: own.map(\.value)).map { own[$0] }
+    }) {
       guard let name = service(container) else { continue }
       if activity.hasRecords {
         containers[name, default: []].append((replica ?? container, activity))

@@ -86,7 +86,7 @@ struct ErrorListing {
     entry.isOfCompose = service.name == ServiceTimeline.composeName
     entry.code = code.location(of: group.error, in: service.name)
     entry.isBackground = service.backgroundReason(of: group.key) != nil && status != .current
-    let failed = entry.isWarning || entry.isBackground ? [] : service.activity.work(failedBy: group)
+    let failed = entry.isWarning || entry.isBackground ? [] : service.work(failedBy: group)
     entry.work = failed.map(\.text)
     entry.isTolerated =
       [.minor, .background].contains(status) && judged?.0.level ?? .note >= .error

@@ -213,7 +213,7 @@ struct AssessedFindings {
         all.insert(finding)
       }
       failures[timeline.name] = ServiceFailure(log, statuses: statuses) { group in
-        !timeline.activity.work(failedBy: group).isEmpty
+        !timeline.work(failedBy: group).isEmpty
       }
       // The settings of a service that only waits for another are right.
       let isSearched =
