@@ -34,7 +34,8 @@ struct IncidentScope {
     base.findings = FindingSet(
       whole.findings.all.filter { finding in
         guard !refuted.contains(finding), !whole.isUnrelatedVariable(finding),
-          !whole.isNotInForce(finding)
+          !whole.isNotInForce(finding),
+          incident == nil || !whole.isBetweenOthers(finding, than: members)
         else { return false }
         guard let name = finding.service else {
           return isMain || finding.kind == .compose || finding.kind == .container
@@ -170,6 +171,17 @@ extension EvidenceBase {
     guard let name = Self.restrictions[finding.id] else { return false }
     return services.contains { $0.service == finding.service && $0.container != nil }
       && findings.finding("container/" + name, about: finding.subject) == nil
+  }
+
+  /// Whether a finding is a wrong setting of a connection, neither end of which shows a symptom.
+  fileprivate func isBetweenOthers(_ finding: Finding, than members: Set<String>) -> Bool {
+    guard finding.role == .setting, let client = finding.service, let peers = finding.values["peer"]
+    else { return false }
+    let ends = Set([client] + peers)
+    return ends.isDisjoint(with: members)
+      && !findings.all.contains { other in
+        other.isSymptom && other.severity >= .warning && ends.contains(other.service ?? "")
+      }
   }
 
   /// Whether a finding is about variables without a value, none of which an error names.
