@@ -99,10 +99,7 @@ def checks(path: pathlib.Path) -> Iterator[tuple[str, str | None]]:
     else:
         # An event of the engine is no log line, and `view` has its own words for it.
         first = re.search(r"(?m)^  (?:Logged at )?(?!events\.jsonl)\S+:\d+(?: \((?:at least )?([\d,]+) times.*)?\n(?: +\| (.*)|(?! +\d+ \|))", re.split(r"\n(?:FAULTY|UNKNOWN)", text)[0])
-        quote = first and (first[2] or error_in_headline(text))
-        # `see:` leads to the fault, and this line is quoted only to rule it out.
-        if quote and quote.endswith("(a side effect, not the cause)"):
-            quote = None
+        quote = first and (first[2] or error_in_headline(text)).removesuffix(" (a side effect, not the cause)")
         if first and first[1]:
             counted = int(first[1].replace(",", ""))
             yield "counts", None if counted in group_sizes(see) else f"{command[1]} prints no error {counted} times"

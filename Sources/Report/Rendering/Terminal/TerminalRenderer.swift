@@ -89,7 +89,7 @@ package struct TerminalRenderer: Sendable {
     let ofFault = quote ?? report.answer.faults.first?.sideEffect?.quote
     let cited = ofFault?.evidence ?? report.answer.otherErrors.first?.sample
     guard let source, cited.flatMap({ line in links[line.source] }) == nil,
-      let options = ViewOptions.of(report, quoting: quote)
+      let options = ViewOptions.of(report, quoting: ofFault)
     else { return nil }
     return ShellWord.line(["logtriage", "view"] + source + options)
   }
