@@ -11,7 +11,7 @@ evidence:
   - nginx/host-not-found
   - nginx/could-not-resolve
   - haproxy/unresolved
-  - kafka/advertised-unreachable
+  - kafka/bootstrap-unresolved
   - container/peer-host-gateway
 requires:
   - container/peer-unknown-host
@@ -19,7 +19,7 @@ requires:
   - nginx/host-not-found
   - nginx/could-not-resolve
   - haproxy/unresolved
-  - kafka/advertised-unreachable
+  - kafka/bootstrap-unresolved
   - container/peer-host-gateway
 refuted-by:
   - finding: container/peer-not-running

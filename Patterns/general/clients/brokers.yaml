@@ -3,6 +3,7 @@ rules:
   - match:
       - 'NoBrokersAvailable'
       - 'client has run out of available brokers'
+      - 'Connection to node -1 ({}) could not be established'
     class: connection-refused
     title: The client cannot reach a Kafka broker
     meaning: >-
@@ -14,6 +15,7 @@ rules:
     examples:
       match:
         - 'kafka.errors.NoBrokersAvailable: NoBrokersAvailable'
+        - 'WARN Connection to node -1 (kafka/172.20.0.3:9092) could not be established. Broker may not be available.'
 
   - match:
       - 'Timed out waiting for a node assignment'
