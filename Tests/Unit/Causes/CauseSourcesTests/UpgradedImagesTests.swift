@@ -31,6 +31,10 @@ struct UpgradedImagesTests {
     return stack.causes { UpgradedImages(stack: $0) }
   }
 
+  @Test func aTagAfterTheContainersCreationIsNoUpdate() {
+    #expect(causes(tagged: 150, editedAt: -10 * Self.day) == [])
+  }
+
   @Test(arguments: [90, nil])
   func anOldEditDoesNotSpeakAgainstTheImage(tagged: Int?) {
     #expect(

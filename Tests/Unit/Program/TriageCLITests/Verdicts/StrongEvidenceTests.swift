@@ -1,13 +1,6 @@
-import Analysis
-import Diagnosis
-import Findings
-import Intake
-import ReportModel
 import TestSupport
 import Testing
-import WeaviateTriage
 
-@testable import Monitoring
 @testable import TriageCLI
 
 /// Only its own recovery clears strong evidence, whatever else the logs contain.
@@ -99,25 +92,7 @@ struct StrongEvidenceTests {
 
   @Test(arguments: Fault.allCases)
   func aPipeAgreesWithAReportAtEachMoment(fault: Fault) throws {
-    let knowledge = try TriageKnowledge([:], adding: [])
-    let lines = Self.log(with: fault, until: 420).text.split(separator: "\n")
-    let folder = try TemporaryFolder()
-    for count in stride(from: 60, through: lines.count, by: 50) {
-      let text = lines.prefix(count).joined(separator: "\n") + "\n"
-      var piped = LiveLogs(knowledge.index)
-      piped.readsAsAnalysis = true
-      for chunk in lines.prefix(count).map({ line in line + "\n" }) + [""] {
-        Array(chunk.utf8).withUnsafeBytes { bytes in piped.takeCombined(bytes) }
-      }
-      var evidence = StackEvidence()
-      piped.describe(in: &evidence)
-      let live = TriageConclusion(knowledge).outcome(
-        of: evidence, piped.pass, product: WeaviateAnalyzer())
-      try folder.write("saved.log", text)
-      let saved = AnalyzeCommand.run(arguments: [folder.path + "/saved.log"])
-      let verdict = live.report.assessment.verdict.rawValue.uppercased()
-      #expect(saved.output.hasPrefix(verdict), "after \(count) lines")
-    }
+    try PipeAndReport.expectAgreement(on: Self.log(with: fault, until: 420).text, every: 50)
   }
 
   @Test(arguments: [
