@@ -104,9 +104,16 @@ struct RequestSymptoms {
   private mutating func add(_ kind: Symptom.Kind, _ routes: [OpenRequests]) {
     let busiest = routes.reversed().max { left, right in left.attempts < right.attempts }
     guard let latest = routes.last, let busiest else { return }
+    // The 404s of a missing icon come all day, and must not date a series of 401s back.
+    let isOfSeries = { (route: OpenRequests) in
+      kind == .failedRequests || route.status == busiest.status
+    }
+    let first = routes.filter(isOfSeries).map(\.first).min { $0.record < $1.record } ?? latest.last
+    let recent = routes.map { route in route.recent.filter { $0.record >= first.record } }
     var symptom = Symptom(
-      .error, latest.line?.text ?? "status \(latest.status)", count: 0, first: latest.last,
-      recent: routes.flatMap(\.recent).sorted { left, right in left.record < right.record })
+      .error, latest.line?.text ?? "status \(latest.status)", count: 0, first: first,
+      last: latest.last,
+      recent: recent.joined().sorted { left, right in left.record < right.record })
     symptom.kind = kind
     let responses = routes.flatMap(\.responses)
     symptom.isOfGateway = responses.allSatisfy(\.isOfGateway)
@@ -114,13 +121,9 @@ struct RequestSymptoms {
       responses.allSatisfy { response in response == .notFound }
       && routes.allSatisfy { open in open.route.map(Self.isHealthCheck) == true }
     symptom.isAbandoned = responses.allSatisfy { response in response == .abandoned }
-    for route in routes {
-      // The 404s of a missing icon come all day, and must not date a series of 401s back.
-      let isWhole = kind == .failedRequests || route.status == busiest.status
-      let first = isWhole ? route.first : route.recent.first ?? route.last
-      symptom.count += isWhole ? route.count : max(1, route.recent.count)
-      if isWhole, route.isCountPartial { symptom.isCountPartial = true }
-      if first.record < symptom.first.record { symptom.first = first }
+    for (route, since) in zip(routes, recent) {
+      symptom.count += isOfSeries(route) ? route.count : since.count
+      if isOfSeries(route), route.isCountPartial { symptom.isCountPartial = true }
     }
     symptoms.append((symptom, latest.line))
   }

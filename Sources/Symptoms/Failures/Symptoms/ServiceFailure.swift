@@ -59,6 +59,13 @@ package struct ServiceFailure: Sendable {
       }
       best = ofWork ?? best
     }
+    // Failing requests say more than a line that only has a suspicious word.
+    let failsRequests = entries.contains { entry, status in
+      entry.lines.isEmpty && status == .current
+    }
+    let isOnlyWorded =
+      best.line.knownClass == nil && best.line.statedLevel < .warning && !best.line.statesError
+    if failsRequests, best.status == .minor, isOnlyWorded { return nil }
     // A supervisor reports the end of its workers after the exception that ended them.
     if best.line.onlyReportsEnd {
       let exception = all.first { line, _ in

@@ -38,7 +38,11 @@ extension SymptomFacts {
       return false
     }
     // A developer tries a broken route a few times, minutes apart.
-    let isOpen = symptom.kind == .failedRequests || (symptom.isException && isWithoutWorkSince)
+    let isShutOut =
+      symptom.isMixedRefusals && !log.successes.isEmpty
+      && service.successes(after: symptom.first.record) == 0 && refusesMostRequests
+    let isOpen =
+      symptom.kind == .failedRequests || isShutOut || (symptom.isException && isWithoutWorkSince)
     let isChronic = symptom.count >= HealthPolicy.longSeries && beganWithLog && ordinarySince > 0
     let needed = gap > HealthPolicy.rareGap ? occurrences : outweighingWork
     return (!isOpen || isChronic) && ordinaryRecords >= needed
