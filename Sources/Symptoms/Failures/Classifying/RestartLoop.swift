@@ -21,14 +21,21 @@ enum RestartLoop {
         Double(line.gaps?.upperBound ?? 0) / 1e9 <= HealthPolicy.maxLoopRun
       else { return false }
       // Starts without times may be days apart, so a run that answers to its end is no crash.
-      if line.gaps == nil, activity.lastRequests.all.last?.record == activity.records {
-        return false
-      }
+      if line.gaps == nil, answersToItsEnd(activity, since: line.last) { return false }
       // The loop goes on if the present run is not much longer than the others.
       let run = (line.last - line.first) / (line.count - 1)
       return run > 1 && activity.records - line.last <= 2 * run
         && haveRunsEndedBadly(startingWith: line, in: activity, classifier)
     }
+  }
+
+  /// Whether the last run has answered a request, and neither an error nor an exit follows that.
+  private static func answersToItsEnd(_ activity: Activity, since start: Int) -> Bool {
+    guard let last = activity.lastRequests.all.last?.record, last > start else { return false }
+    return last == activity.records
+      || activity.records - last < HealthPolicy.minRepeats
+        && !activity.suspects.contains { line in line.level >= .error && line.last > last }
+        && !activity.ends.contains { end in end.record >= last }
   }
 
   /// The first lines that announce a start without a keyword, such as the heading of a script.
