@@ -6,7 +6,6 @@ rules:
       - 'APPLICATION FAILED TO START'
       - match: 'Application run failed'
         role: pointer
-    check: Read the Description and Action below this line, or the last `Caused by`.
     source: 'the JDK and the named libraries'
     examples:
       match:

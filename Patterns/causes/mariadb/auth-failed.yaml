@@ -1,4 +1,4 @@
-title: "MariaDB or MySQL rejected a client's login"
+title: 'MariaDB or MySQL denied a client access'
 explanation:
   - when: [compose/database-set-after-first-start]
     text: >-
