@@ -72,7 +72,11 @@ extension PlaceSearch {
       term.blame == .rejected
         && index.hits(near: term.text).contains { $0.line.location == whole.location }
     }
-    guard isAboutText, !isCorrected else { return [] }
+    let unknown = complaint.text.firstMatch(of: /unknown \w+ "([!#-~]+)"/)?.1
+    let isRemoved = unknown.map { word in !all.contains { line in line.text.contains(word) } }
+    guard isAboutText, !isCorrected, isRemoved != true || whole.text.contains("${") else {
+      return []
+    }
     // The line may refer to a name whose definition is misspelt.
     return [notingSimilarWord(whole, to: terms.filter { term in whole.text.contains(term.text) })]
   }

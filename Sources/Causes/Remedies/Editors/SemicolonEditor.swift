@@ -21,6 +21,8 @@ package enum SemicolonEditor: Editor {
     let open = statements.filter { !$0.text.hasSuffix(";") }
     guard open.count == 1, statements.count > 1, let (number, text) = open.first,
       number <= named, !statements.contains(where: { number < $0.number && $0.number < named }),
+      // A conflict marker is no statement.
+      !["<<<", "===", ">>>"].contains(where: text.hasPrefix),
       // The head of a block that has lost its brace looks the same.
       lines.joined().count(where: { $0 == "{" }) == lines.joined().count(where: { $0 == "}" })
     else { return nil }
