@@ -11,6 +11,7 @@
 # json: the list is JSON with `packages`; this is the key of the needed packages.
 # entries, entry-needs: the list has these lines; a needed package belongs to the entry above it.
 # code: in the path of a frame, the package follows this. pin: a package with its version, in a command.
+# sections: those of a JSON manifest that install packages.
 # locks: with one of these in the build, an edit of the manifest alone pins nothing.
 # migrating: packages whose new versions may change stored data, also in another service.
 - name: pip
@@ -40,6 +41,7 @@
   verbs: [install, i]
   paths: ['{workdir}/node_modules/.package-lock.json']
   json: dependencies
+  sections: [dependencies, devDependencies, optionalDependencies, overrides]
   code: [/node_modules/]
   pin: '{name}@{version}'
   locks: [package-lock.json, npm-shrinkwrap.json]
@@ -54,6 +56,7 @@
     - '^- Downgrading {name:path} ({} => {version:word})'
   paths: ['{workdir}/vendor/composer/installed.json']
   json: require
+  sections: [require, require-dev]
   code: [/vendor/]
   pin: '{name}:{version}'
   locks: [composer.lock]
@@ -62,6 +65,7 @@
   language: Ruby
   programs: [bundle, bundler, gem]
   version-ends: '-'
+  lists: ['^Successfully installed {packages:rest}']
   reports: ['^Installing {name:host} {version:word}', '^Using {name:host} {version:word}']
   paths: ['{workdir}/Gemfile.lock']
   entries: ['^    {name:host} ({version:word})$']

@@ -5,6 +5,7 @@ import Docker
 struct ManifestPin {
   private let name: String
   private let version: String
+  private let newVersion: String
   private let installer: Installer
 
   private static let poetrySection: String = "[tool.poetry.dependencies]"
@@ -12,6 +13,7 @@ struct ManifestPin {
   init(_ update: PackageUpdate, _ installer: Installer) {
     name = update.name
     version = update.from
+    newVersion = update.to
     self.installer = installer
   }
 
@@ -40,9 +42,11 @@ struct ManifestPin {
     case "Gemfile": return whole + "gem \"\(name)\", \"\(version)\"" + end
     case "composer.json": return inserting(jsonMember, intoObject: "require", of: text)
     case "package.json":
-      return inserting(jsonMember, intoObject: "overrides", of: text)
+      // Without a version in its key, an override also replaces the copies of other series.
+      let member = "\"\(name)@\(newVersion)\": \"\(version)\""
+      return inserting(member, intoObject: "overrides", of: text)
         ?? Self.inserting(
-          "\"overrides\": {\(jsonMember)}", atStartOf: text.drop { $0 != "{" }, in: text)
+          "\"overrides\": {\(member)}", atStartOf: text.drop { $0 != "{" }, in: text)
     case "pyproject.toml":
       if let list = Self.dependencyList(in: text) {
         return Self.inserting("\"\(name)==\(version)\"", atStartOf: list, in: text)
@@ -128,7 +132,17 @@ struct ManifestPin {
 
   private var jsonMember: String { "\"\(name)\": \"\(version)\"" }
 
+  /// Other sections, such as `conflict`, name versions that are not to be installed.
   private func jsonEntry(in text: String) -> Edit? {
+    installer[.sections].flatMap { key in text.ranges(of: "\"\(key)\"") }.firstResult { key in
+      let rest = text[key.upperBound...].drop { character in
+        character.isWhitespace || character == ":"
+      }
+      return rest.first == "{" ? jsonEntry(inSection: rest.prefix { $0 != "}" }) : nil
+    }
+  }
+
+  private func jsonEntry(inSection text: Substring) -> Edit? {
     text.ranges(of: "\"\(name)\"").firstResult { key in
       let rest = text[key.upperBound...].drop(while: \.isWhitespace)
       guard rest.first == ":", case let value = rest.dropFirst().drop(while: \.isWhitespace),

@@ -41,7 +41,10 @@ package struct BuildReport: Sendable {
         if words[1] == "CACHED" { steps[index].isCached = true }
         guard words.count == 3, words[1].first?.isNumber == true else { continue }
         let text = words[2].trimmingBlanks
-        if !steps[index].contents.take(reported: text), hasFailed { noteRuntime(in: text) }
+        let command = steps[index].command
+        if !steps[index].contents.take(reported: text, by: command), hasFailed {
+          noteRuntime(in: text)
+        }
       } else if words.count == 3, ["exporting", "writing"].contains(words[1]) {
         noteDigest(in: words[2])
       }

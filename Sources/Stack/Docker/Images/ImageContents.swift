@@ -72,9 +72,20 @@ package struct ImageContents: Codable, Equatable, Sendable {
   // MARK: The output of a build
 
   /// Reads a line without the builder's prefix; false unless it reports a package.
+  ///
+  /// Some installers word their lines alike, so the command of the step decides between them.
   @discardableResult
-  package mutating func take(reported line: String) -> Bool {
-    for installer in Installer.all {
+  package mutating func take(reported line: String, by command: String? = nil) -> Bool {
+    var installers = Installer.all.filter { installer in
+      [Installer.Key.reports, .lists, .needs].contains { key in
+        installer.match(key, in: line) != nil
+      }
+    }
+    if let command, installers.count > 1 {
+      installers.removeAll { installer in !installer.isRun(by: command) }
+      guard installers.count == 1 else { return true }
+    }
+    for installer in installers {
       if let found = installer.match(.reports, in: line),
         add(found["name"], found["version"], by: installer)
       {
@@ -136,7 +147,7 @@ package struct ImageContents: Codable, Equatable, Sendable {
 
   private mutating func take(_ json: JSONValue, _ needsKey: String, _ installer: Installer) {
     let folder = String(installer[.code].joined().dropFirst())
-    // A package that is nested in another is a second copy, which no pin of its name reaches.
+    // A package that is nested in another is a second copy, which is not the version in use at the top.
     let byPath = json["packages"].members.compactMap { path, entry -> (String?, JSONValue)? in
       let name = path.trimmingPrefix(folder)
       return path.hasPrefix(folder) && !name.contains(folder) ? (String(name), entry) : nil

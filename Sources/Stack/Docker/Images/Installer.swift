@@ -7,7 +7,7 @@ import YAML
 package struct Installer: Sendable {
   package enum Key: String {
     case name, language, programs, verbs, reports, lists, needs, paths, member, fields, json
-    case entries, code, pin, locks, migrating
+    case entries, sections, code, pin, locks, migrating
     case foldsNames = "folds-names"
     case versionEnds = "version-ends"
     case entryNeeds = "entry-needs"
@@ -59,6 +59,12 @@ package struct Installer: Sendable {
   package static func isVersion(_ text: some StringProtocol) -> Bool {
     text.first?.isNumber == true && text.count <= maxLength
       && text.allSatisfy { character in character.isAlphanumeric(or: ".+~:_-") }
+  }
+
+  /// Whether a command of a build runs one of its programs.
+  func isRun(by command: String) -> Bool {
+    command.split { character in !character.isAlphanumeric(or: "_-") }.map(String.init)
+      .contains(where: self[.programs].contains)
   }
 
   /// What the first template of a key that fits a text captures, by name.

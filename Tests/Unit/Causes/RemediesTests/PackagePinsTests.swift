@@ -52,7 +52,14 @@ struct PackagePinsTests {
       "npm", "package.json", #"{"dependencies": {"till": "latest"}}"#,
       #"{"dependencies": {"till": "1.4.0"}}"#,
     ],
-    ["npm", "package.json", #"{"name": "a"}"#, #"{"overrides": {"till": "1.4.0"}, "name": "a"}"#],
+    [
+      "npm", "package.json", #"{"name": "a"}"#,
+      #"{"overrides": {"till@2.0.0": "1.4.0"}, "name": "a"}"#,
+    ],
+    [
+      "composer", "composer.json", #"{"conflict": {"till": "<1.2"}, "require": {"till": "*"}}"#,
+      #"{"conflict": {"till": "<1.2"}, "require": {"till": "1.4.0"}}"#,
+    ],
     ["composer", "composer.json", #"{"require": {}}"#, #"{"require": {"till": "1.4.0"}}"#],
     [
       "bundler", "Gemfile", "gem 'till', '>= 1', require: false\n",
@@ -82,6 +89,11 @@ struct PackagePinsTests {
   ])
   func aCompiledListAnAddressOrALockIsNotEdited(files: [String: String]) {
     #expect(correction("pip", files).files.isEmpty)
+  }
+
+  @Test func aRangeThatComposerForbidsIsNotEdited() {
+    let manifest = #"{"require": {}, "conflict": {"till": "<1.2"}}"#
+    #expect(correction("composer", ["composer.json": manifest]).files.isEmpty)
   }
 
   @Test(arguments: [("python:3-slim", "FROM python:3.11-slim\n"), ("own/python:3", "")])

@@ -17,6 +17,16 @@ struct ImageContentsTests {
   }
 
   @Test(arguments: [
+    ("gem install till", ["bundler till 1.5"]), ("python -m pip install till", ["pip till 1.5"]),
+    ("pip install a && gem install till", []), ("./prepare.sh", []),
+  ])
+  func theCommandTellsInstallersWithTheSameWordsApart(command: String, expected: [String]) {
+    var contents = ImageContents()
+    contents.take(reported: "Successfully installed till-1.5", by: command)
+    #expect(names(in: contents) == expected)
+  }
+
+  @Test(arguments: [
     ("Successfully installed typing_extensions-4.1.0", "pip typing-extensions 4.1.0"),
     (
       "Requirement already satisfied: Till>=1 in /lib (from shop->-r a.txt (line 1)) (1.5)",
