@@ -75,7 +75,9 @@ package struct BackgroundStart {
           ? has.first?.hasPrefix("--") == true
           : row["program"]?.texts.contains { name in name == program || name == unversioned }
             == true
-        return isProgram && (has.isEmpty || arguments.contains(has))
+        return isProgram && Self.fits(arguments, row["with"])
+          && Self.fits([first.lowercased()], row["path"])
+          && (has.isEmpty || arguments.contains(has))
           && !arguments.contains(where: (row["unless"]?.texts ?? []).contains)
       })
     else { return nil }
@@ -84,7 +86,8 @@ package struct BackgroundStart {
     name = ((isImplied ? [] : [program]) + shown).joined(separator: " ")
     word = service.isEmpty ? has.first ?? first : first
     text = written ?? words.joined(separator: " ")
-    if let instead = row["instead"]?.texts {
+    if let words = row["instead"]?.texts {
+      let instead = words.map { word in word.replacing("{folder}", with: first.folderPrefix) }
       (foregroundWords, foregroundText) = (instead, Self.line(instead))
     } else if let other = row["use"]?.text {
       foregroundWords = words.replacing([first], with: [other], maxReplacements: 1)
@@ -95,6 +98,14 @@ package struct BackgroundStart {
       let edited = " \(text) ".replacing(" \(has.joined(separator: " ")) ", with: new + " ")
       foregroundText = has.isEmpty ? text + new : edited.trimmingBlanks
     }
+  }
+
+  /// Whether one of some words has a form that a row asks for; a `*` stands for any text.
+  private static func fits(_ words: [String], _ forms: YAMLNode?) -> Bool {
+    forms?.texts.contains { form in
+      let core = form.replacing("*", with: "")
+      return words.contains { word in form.contains("*") ? word.contains(core) : word == form }
+    } ?? true
   }
 
   /// The script that `sh -c` gets.
