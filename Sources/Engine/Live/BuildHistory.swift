@@ -26,7 +26,7 @@ package struct BuildHistory: Sendable {
 
     package let entry: Entry
     package let status: Status
-    /// Nil for a build that Compose did not start.
+    /// Nil for a build that Compose did not start, and with Compose 2.37 and 2.38.
     package let project: String?
     package let service: String?
     /// Absolute, or from the current folder; nil if another user or machine started the build.

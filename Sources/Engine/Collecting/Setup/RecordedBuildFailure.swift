@@ -44,7 +44,8 @@ struct RecordedBuildFailure {
           of: service.name, after: last.entry.started, in: project, named: projectName,
           survey.source.environment),
         !isRepeated(last, of: service, among: entries),
-        case let output = output(of: last), !hasNewerFiles(service, than: last, printing: output)
+        case let output = output(of: last, for: service.name),
+        !hasNewerFiles(service, than: last, printing: output)
       else { return nil }
       let member = CollectedStack.Member(
         name: Evidence.rememberedBuild, bytes: Array(output.utf8), content: .kind(.composeOutput))
@@ -144,10 +145,10 @@ struct RecordedBuildFailure {
   // MARK: Output
 
   /// The end of the steps' output with the summary that Compose adds, and no secret argument.
-  private func output(of record: BuildHistory.Record) -> String {
+  private func output(of record: BuildHistory.Record, for service: String) -> String {
     let steps = String(
       decoding: history.log(of: record.entry).suffix(Self.maxOutputBytes), as: UTF8.self)
-    let ending = "target \(record.service ?? ""): failed to solve: \(record.error)\n"
+    let ending = "target \(service): failed to solve: \(record.error)\n"
     let secrets = record.arguments.filter { name, value in
       SecretName.isSecret(name) && value.count >= 4
     }

@@ -1,8 +1,10 @@
 import Basics
+import Builds
 import ComposeFile
 import Docker
 import Findings
 import Live
+import StackModel
 
 /// The builds of one service in the builder's history, and the versions in which two of them differ.
 struct ServiceBuilds {
@@ -34,6 +36,8 @@ struct ServiceBuilds {
   /// Nil where any name of the project will do.
   private let projectName: String?
   private let history: BuildHistory
+  /// Its Dockerfile and target; nil if another service has the same ones in the same context.
+  private let ownRecipe: (dockerfile: String, target: String?)?
 
   /// Each build takes three runs of buildx, so they are read in these portions.
   private static let portions: [Int] = [2, 3, 3]
@@ -45,6 +49,15 @@ struct ServiceBuilds {
     self.service = service.name
     self.projectName = projectName
     self.history = history
+    let options = project.buildOptions(of: service)
+    let alike = project.services.compactMap(project.buildOptions).count { other in
+      other.context == options?.context && other.dockerfile == options?.dockerfile
+        && other.target == options?.target
+    }
+    ownRecipe = options.flatMap { options in
+      alike == 1
+        ? (FolderProject.resolved("\(folder.path)/\(options.dockerfile)"), options.target) : nil
+    }
     guard let build = service.build, case let written = build.context ?? ".",
       !written.contains(":")
     else {
@@ -58,10 +71,14 @@ struct ServiceBuilds {
 
   /// A project in another folder may have the same name, so the context has to be this one too.
   func owns(_ record: BuildHistory.Record) -> Bool {
-    guard record.service == service, record.project == projectName ?? record.project,
-      let path = record.context
-    else { return false }
-    return FolderProject.resolved(path) == context
+    guard let path = record.context, FolderProject.resolved(path) == context else { return false }
+    guard record.service == nil else {
+      return record.service == service && record.project == projectName ?? record.project
+    }
+    // Compose 2.37 and 2.38 give their builds no labels.
+    let name = record.dockerfile ?? "Dockerfile"
+    let dockerfile = FolderProject.resolved(name.first == "/" ? name : "\(path)/\(name)")
+    return dockerfile == ownRecipe?.dockerfile && record.target == ownRecipe?.target
   }
 
   /// Compares a build with the one that made a good image, or else with the last that has other versions.

@@ -18,6 +18,8 @@ struct RecordedBuildTests {
     var status = "failed"
     var project = "shop"
     var context: String?
+    var labels = "Labels"
+    var dockerfile = "Dockerfile"
     var second = RecordedBuildTests.afterFiles
   }
 
@@ -32,9 +34,9 @@ struct RecordedBuildTests {
       try project.answer(
         "buildx-history-inspect-b\(index)",
         """
-        {"Status":"\(build.status)","Context":"\(build.context ?? project.path)","Dockerfile":"Dockerfile",
+        {"Status":"\(build.status)","Context":"\(build.context ?? project.path)","Dockerfile":"\(build.dockerfile)",
         "BuildArgs":[{"Name":"API_TOKEN","Value":"walnut93xv"}],
-        "Labels":[{"Name":"com.docker.compose.project","Value":"\(build.project)"},
+        "\(build.labels)":[{"Name":"com.docker.compose.project","Value":"\(build.project)"},
         {"Name":"com.docker.compose.service","Value":"api"}],
         "Error":{"Message":"process \\"/bin/sh -c make\\" did not complete successfully: exit code: 2"}}
         """)
@@ -66,6 +68,12 @@ struct RecordedBuildTests {
   @Test func theBuildOfAnotherFolderOrProjectDoesNotCount() throws {
     try record(Recorded(context: "/srv/other/shop"), Recorded(project: "till"))
     #expect(!isBlamed)
+  }
+
+  @Test(arguments: [("Dockerfile", true), ("Dockerfile.test", false)])
+  func aBuildWithoutLabelsCountsByItsDockerfile(dockerfile: String, counts: Bool) throws {
+    try record(Recorded(labels: "Other", dockerfile: dockerfile))
+    #expect(isBlamed == counts)
   }
 
   @Test(arguments: [("completed", false), ("canceled", true)])
