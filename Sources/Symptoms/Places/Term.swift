@@ -60,7 +60,15 @@ struct Term {
         let isField = words[next].mark == UInt8(ascii: "=") && next != following.first
         return !isField && !prose[index..<next].contains(where: Wording.places.contains)
       }
-      let object = phrase.first { words[$0].weight > 0 } ?? phrase.last ?? following.first
+      var object = phrase.first { words[$0].weight > 0 } ?? phrase.last ?? following.first
+      // What follows `is not a` is the kind of value that was expected, unless it quotes the value.
+      if ["a", "an"].contains(prose[index]) {
+        object = following.first { next in
+          words[next].isQuoted
+            || words[next - 1].mark == UInt8(ascii: ":")
+              && (words[next].isCompound || next == words.count - 1)
+        }
+      }
       let subject = (0..<index).suffix(4).last { isTerm[$0] }
       // `"URL": unsupported scheme "x"` is about `x`, and `"x" is not allowed in "y"` about `x` too.
       let hasOwnObject =

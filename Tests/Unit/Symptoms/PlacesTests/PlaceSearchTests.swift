@@ -31,6 +31,16 @@ private func places(
   return PlaceSearch(service: "app", settings).places(of: complaint)
 }
 
+struct ExpectedKindTests {
+  @Test(arguments: [
+    ("value is not a valid colour name (type=value_error.colour)", false),
+    ("not a valid option: colour", true), ("'colour' is not a valid option", true),
+  ])
+  func theKindOfValueThatWasExpectedIsNotRejected(error: String, isMarked: Bool) {
+    #expect(places(error, in: "colour on\n").isEmpty != isMarked)
+  }
+}
+
 struct PlacePositionTests {
   private let file = "alpha 1\nbeta 2\ngamma 3\n"
 
