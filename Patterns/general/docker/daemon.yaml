@@ -93,10 +93,10 @@ rules:
     unless: ['OCI runtime']
     class: engine
     title: A layer in Docker's storage is missing
-    meaning: A crash, a full disk or a manual cleanup removed files of an image.
+    meaning: A crash, a full disk or a manual cleanup removed files of an image or a container.
     fix: >-
-      Restart Docker. If the error remains, remove the affected image and pull or build it again. Do not delete files in
-      /var/lib/docker by hand.
+      Restart Docker. If the error remains, recreate the container, which keeps only the data in its mounts. If that
+      fails too, remove its image and pull or build it again. Do not delete files in /var/lib/docker by hand.
     examples:
       match:
         - 'Error response from daemon: readlink /var/lib/docker/overlay2/l/5YQ2: no such file or directory'

@@ -190,7 +190,7 @@ rules:
     title: SQLAlchemy cannot parse the database URL
     meaning: The URL is empty or malformed, or quotes became part of it.
     fix: >-
-      Write the URL with its scheme, such as postgresql://, without surrounding quotes, and percent-encode special
+      Set the URL as SCHEME://USER:PASSWORD@HOST/DATABASE, without surrounding quotes, and percent-encode special
       characters in the password.
     examples:
       match:

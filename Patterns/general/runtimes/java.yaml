@@ -70,7 +70,7 @@ rules:
     class: module-missing
     title: No JDBC driver accepts the database URL
     meaning: The driver is not in the application, or the URL is not a JDBC URL.
-    fix: Write the URL like jdbc:postgresql://db:5432/name, and add the driver as a runtime dependency.
+    fix: Write the URL like jdbc:DRIVER://HOST:PORT/DATABASE, and add the driver as a runtime dependency.
     examples:
       match:
         - 'java.sql.SQLException: No suitable driver found for postgres://db/shop'

@@ -13,6 +13,17 @@ rules:
       match:
         - 'Error loading config: yaml: line 4: did not find expected key'
 
+  - match: 'line {line:int}: field {name:word} not found in type'
+    class: setting-invalid
+    object: '{name}'
+    title: This version does not know the key {name} at line {line} of its configuration
+    fix: >-
+      Check the spelling and indentation of that key. If the file has worked before, a new version has renamed or moved
+      it: follow its release notes, or pin the former version.
+    examples:
+      match:
+        - 'yaml: unmarshal errors: line 12: field retain not found in type archive.Options'
+
   - match: 'DuplicateKeyException: while constructing a mapping'
     class: setting-invalid
     title: A YAML file has the same key twice

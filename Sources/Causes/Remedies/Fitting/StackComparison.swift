@@ -143,8 +143,13 @@ struct StackComparison {
       server.map { server in "this command shows whether \(server)" }
       ?? "find the address that \(name) connects to in the lines around the error or in its "
       + "settings. This command then shows whether that server"
+    // A proxy resolves the name of its upstream once, at its start.
+    let mayBeStale = namedPeer == nil && server != nil && error.contains("upstream")
+    let remark =
+      mayBeStale ? ". If it was recreated, restart the proxy, which keeps the old address" : ""
     return check(
-      "docker ps --all", "\(subject) is down, started after the error, or has another port")
+      "docker ps --all", "\(subject) is down, started after the error, or has another port\(remark)"
+    )
   }
 
   private var ofUnknownHost: Outcome? {
