@@ -22,6 +22,8 @@ struct LogFit {
     let owner: String?
     /// The lines behind each prefix of Compose; those without one have the empty key.
     private(set) var lines: [String: [String]] = [:]
+    /// Whether it was piped or saved in the project; anybody may send a file from elsewhere.
+    var isOwn: Bool = false
     private var firstPrefix: String?
 
     init(_ file: EvidenceFile, tail: [UInt8], namedAfter owner: String?) {
@@ -80,6 +82,7 @@ struct LogFit {
       let isPrefixed = trustsNames && input.file.kind == .composeLog
       if (trustsNames && addPrefixed(input)) || addBuild(of: input) || addMessage(of: input)
         || (!isPrefixed && addUnnamed(input, owner: trustsNames ? input.owner : nil))
+        || (!isPrefixed && trustsNames && addByNames(input))
       {
         fitting.insert(path)
       }
@@ -180,9 +183,7 @@ struct LogFit {
     let found = names.compactMap { name -> (name: String, known: Workspace.Service)? in
       guard let files = files(of: name) else { return nil }
       let known = files.examined(for: log)
-      if owner != nil || !known.sources.isEmpty || quotesSettingOfOnlyService(lines) {
-        return (name, known)
-      }
+      if owner != nil || !known.sources.isEmpty { return (name, known) }
       // Frames of which the project has none are those of another program.
       guard !hasOwnFrames, files.isAuthor(of: end) || explainsError(in: lines, of: name, known)
       else { return nil }
@@ -196,17 +197,35 @@ struct LogFit {
     return true
   }
 
-  /// Whether the project runs one published image, and the log quotes an unusual value of its settings.
-  ///
-  /// With several services, the line could as well be a server's complaint about its client.
-  private func quotesSettingOfOnlyService(_ lines: [String]) -> Bool {
-    let services = stack.project.services
-    guard services.count == 1, services[0].build == nil else { return false }
-    let text = lines.suffix(Self.maxErrorLines).joined(separator: "\n")
-    return services[0].environment.map(\.value).contains { value in
-      value.count >= 10 && value.first?.isLetter == true && value.contains(where: "._-".contains)
-        && ["\"\(value)\"", "'\(value)'"].contains(where: text.containsBytes)
+  /// The one service whose variable, container or image a log names, or else the project's only one.
+  private mutating func addByNames(_ input: Input) -> Bool {
+    guard input.file.kind.isLog, input.prefixes.isEmpty, let lines = input.lines[""] else {
+      return false
     }
+    // A message of Compose that the files do not bear out is about another project.
+    let kinds = lines.suffix(4).compactMap { text in
+      StatedError(Evidence(source: "", text: text))?.kind
+    }
+    guard !kinds.contains(.refusal), !kinds.contains(.external) else { return false }
+    let words = lines.suffix(Self.maxErrorLines).flatMap { line in
+      line.split { character in !character.isAlphanumeric(or: "_-./") }
+    }
+    let logged = Set(words.map { word in String(word.trimming(while: "./".contains)) })
+    let all = stack.project.services
+    let named = all.prefix(Self.maxServices).filter { service in
+      !logged.isDisjoint(with: service.distinctNames(isAlone: all.count == 1))
+    }
+    let fitting = named.isEmpty && input.isOwn ? all : named
+    guard fitting.count == 1, let files = files(of: fitting[0].name) else { return false }
+    // The frames of a service with code of its own would have been found in that code.
+    let log = Self.stamped(lines)
+    guard
+      !LogEnd(log).frames.contains(where: { frame in frame.path.first == "/" })
+        || !(files.mounted + files.built).contains(where: ServiceFiles.isSourceCode)
+    else { return false }
+    services[fitting[0].name] = services[fitting[0].name] ?? files.examined(for: log)
+    owners[input.file.path] = fitting[0].name
+    return true
   }
 
   /// A start command or a runtime is common to many projects, so the files must also explain an error.
@@ -226,5 +245,24 @@ extension Workspace.Service {
   fileprivate var agreeingPathParts: Int {
     sources.reduce(0) { sum, source in sum + PathMatch(source.file.path, logged: source.path).depth
     }
+  }
+}
+
+extension ComposeService {
+  /// The names that hardly another project has; a variable such as `PORT` or `DATABASE_URL` is in most.
+  ///
+  /// Among several services, an error that quotes a value may be a server's complaint about its client.
+  fileprivate func distinctNames(isAlone: Bool) -> [String] {
+    let variables = environment.map(\.name).filter { name in
+      name.split(separator: "_").count > 2 || name.contains("_") && name.count >= 14
+    }
+    let values = environment.map(\.value).filter { value in
+      isAlone && build == nil && value.count >= 10 && value.first?.isLetter == true
+    }
+    let names = [
+      containerName?.value, image.map { image in ImageReference(image.value).repository },
+    ]
+    return variables
+      + (names.compactMap(\.self) + values).filter { name in name.contains(where: "._-/".contains) }
   }
 }

@@ -106,7 +106,9 @@ package struct SavedLogProject {
       let tail =
         file.entry.isRereadable
         ? try? file.tail(Self.tailBytes, within: EvidenceReader.maxFileBytes) : pipedTail
-      return LogFit.Input(file, tail: tail ?? [], namedAfter: owners[file.path])
+      var input = LogFit.Input(file, tail: tail ?? [], namedAfter: owners[file.path])
+      input.isOwn = trustsFileNames || !file.entry.isRereadable
+      return input
     }
     if let project, let fit = LogFit(inputs, project, folder, trustsNames: true) {
       return files(

@@ -74,7 +74,8 @@ struct BriefingTests {
   }
 
   @Test func aLogThatOnlyLacksSignsOfTheProjectGetsNoNote() throws {
-    #expect(try reading("FATAL the drawer is jammed").outcome.report.notes == [])
+    #expect(
+      try reading("FATAL the drawer is jammed", named: "../out.txt").outcome.report.notes == [])
   }
 
   @Test func theCallerOfAHelperIsShown() throws {
@@ -135,8 +136,9 @@ struct BriefingTests {
     try project.save(
       "compose.yaml", "services:\n  api:\n    image: a\n    environment: {SITE: shop.example.org}\n"
     )
-    #expect(
-      try report("FATAL \"\(value)\" is not a valid URL").contains("Used the files") == isTied)
+    let sent = try reading("FATAL \"\(value)\" is not a valid URL", named: "../out.txt")
+    let text = TerminalRenderer(columns: 200).render(sent.outcome.report.answered())
+    #expect(text.contains("Used the files") == isTied)
   }
 
   @Test func theRootCauseIsLookedUpAndNotTheErrorAroundIt() throws {
@@ -293,7 +295,7 @@ struct BriefingTests {
   }
 
   @Test func onlyAModelGetsTheProjectOfAnUntiedLog() throws {
-    var untied = try reading("ERROR no tariff")
+    var untied = try reading("ERROR no tariff", named: "../out.txt")
     let note = untied.assumeProject { nil }
     let briefings = [untied.modelBriefing(), untied.briefing()].map(\.briefing.excerpts)
     #expect(note?.contains("nothing shows") == true)

@@ -41,6 +41,21 @@ struct SavedLogTests {
     )
   }
 
+  @Test(arguments: [
+    ("TILL_ROUND_CENTS is odd", true), ("corner-till has no cart", true),
+    ("example/till has no cart", true), ("PORT is odd", false),
+  ])
+  func aLogWithoutAPrefixMayNameOneOfSeveralServices(message: String, fits: Bool) throws {
+    let project = try MadeProject(
+      """
+      services:
+        till: {image: example/till, container_name: corner-till, environment: {TILL_ROUND_CENTS: a, PORT: b}}
+        blog: {image: example/blog}
+      """)
+    try project.save("out.txt", "ERROR \(message)\n")
+    #expect(Self.hasFiles(in: project.path) == fits)
+  }
+
   @Test(arguments: [("files", true), ("posts", false)])
   func aRefusalOfComposeMustBeTrueOfTheFiles(volume: String, fits: Bool) throws {
     let project = try MadeProject("services: {api: {image: node, volumes: ['files:/files']}}")
@@ -62,7 +77,7 @@ struct SavedLogTests {
 
   @Test(arguments: [
     ("out.txt", trace, true), ("api_logs.txt", "ERROR no cart\n", true),
-    ("out.txt", "shop-api-1  | ERROR no cart\n", true), ("out.txt", "ERROR no cart\n", false),
+    ("out.txt", "shop-api-1  | ERROR no cart\n", true), ("out.txt", "ERROR no cart\n", true),
     ("out.txt", "api-1  | ERROR no cart\nblog-1  | up\n", false),
     ("../api.log", "ERROR no cart\n", false),
     ("out.txt", "TypeError: no post\n    at open (/app/blog.js:1:6)\n", false),
