@@ -32,6 +32,10 @@
   summary: The failure began when the service got another version of its image
 - id: compose/packages-updated
   summary: A rebuild gave the service other versions of its packages or its runtime
+- id: compose/health-check-fails
+  summary: A service logs no error, and its health check fails with a message
+- id: app/name-misspelt
+  summary: The code uses a name that nothing defines, and the project has exactly one similar name
 - id: reading/process-stopped
   summary: A signal has stopped a process, while the engine lists it as running
   class: peer-unreachable

@@ -144,10 +144,15 @@
 - name: setup/variable-readers
   words: ["environ[", "environ.get(", "env(", "env.str(", "env.int(", "env.bool(", "env.list(", "env.db(", "config(",
     "process.env.", "process.env[", "ENV[", "ENV.fetch(", "LookupEnv("]
+# Those among them that fail for a variable that is not set.
+- name: setup/environment-tables
+  words: ["os.environ[", " environ[", "(environ[", "ENV.fetch("]
 # The names of a project's own commands that create its tables, the best first, and the words of those that delete some.
 - name: setup/migration-names
   words: [migrate-deploy, db-migrate-deploy, db-deploy, migrate-up, migrate-latest, migration-run, migrations-run,
     migration-up, db-migrate, migrate, init-db, initdb, db-init, create-db, createdb, create-tables, db-setup, setup-db]
+- name: setup/migration-folders
+  words: [migrations, migration, migrate, versions]
 - name: setup/deleting-words
   words: [drop, delete, destroy, truncate, reset, fresh, refresh, force, rollback, undo, down, flush, rm, loss]
 

@@ -21,6 +21,8 @@ package enum ComposeState: String, ObservedCause {
   case changed = "compose/changed"
   case upgraded = "compose/image-upgraded"
   case rebuilt = "compose/packages-updated"
+  case checkFails = "compose/health-check-fails"
+  case misspelt = "app/name-misspelt"
 
   package var isPendingEdit: Bool { self == .notRecreated || self == .imageOutdated }
 
@@ -34,6 +36,8 @@ package enum ComposeState: String, ObservedCause {
     case .upgraded: .upgrade
     case .rebuilt: .rebuild
     case .jobFailed: .failedJob
+    case .misspelt: .similarName
+    case .checkFails: .healthCheck
     default: .noContainer
     }
   }
@@ -63,8 +67,8 @@ extension Candidate {
       state.ground, link: link, state.rawValue, title, service: service, confidence: confidence,
       failureClass: failureClass)
     cause.explanation = state.summary + "."
-    // An update is inferred, so a report shows the lines that speak for it.
-    cause.isComposeState = state != .upgraded && state != .rebuilt
+    // These are inferred, so a report shows the lines that speak for them.
+    cause.isComposeState = ![.upgraded, .rebuilt, .misspelt, .checkFails].contains(state)
   }
 
   /// A state that causes no failure, with the command that ends it.

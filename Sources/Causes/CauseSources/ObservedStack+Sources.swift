@@ -18,6 +18,9 @@ extension ObservedStack {
     sources += [ExitedServers(stack: stack), ClosedFolders(stack: stack)]
     sources += [MissingEnvironment(stack: stack), SkippedInitScripts(stack: stack)]
     sources += [MissingTables(stack: stack), UpdatedPackages(stack: stack)]
+    sources += [WrongVariables(stack: stack), MissingFiles(stack: stack)]
+    sources += [MisspeltNames(stack: stack), NeededVersions(stack: stack)]
+    sources.append(FailedHealthChecks(stack: stack))
     guard let project = stack.project else { return sources }
     sources.append(AbsentPeer(stack: stack, project: project))
     sources += project.services.prefix(256).compactMap { PendingEdits(of: $0, in: project, stack) }

@@ -76,7 +76,14 @@ package struct RemedyAdvisor {
         var own =
           planner?.remedy(correction, of: service, for: cause.score) ?? Remedy(correction.action)
         own.cause = cause.score.id
-        entry.remedy = choice.chosen(over: own).remedy
+        // The services that share a mistake share its steps too.
+        let isShared = advice.remedies.contains { earlier in
+          earlier.patch == own.patch && earlier.title == own.title
+            && own.operations.map(\.service.service) == earlier.operations.map(\.service.service)
+        }
+        if !isShared || correction.otherServices.isEmpty {
+          entry.remedy = choice.chosen(over: own).remedy
+        }
       case .reversed(let reversals, let forward):
         entry.remedy = planner?.remedy(reversals, forward: correction(forward), for: cause.score)
       case .planned(let plan, var scored, let text):

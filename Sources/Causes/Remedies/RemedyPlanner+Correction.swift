@@ -2,6 +2,7 @@ import Basics
 import Builds
 import ComposeFile
 import Diagnosis
+import Findings
 import StackModel
 
 extension RemedyPlanner {
@@ -56,17 +57,22 @@ extension RemedyPlanner {
         step("Build \(name)", .build, [name]), step("Recreate \(name)", .recreate(.named), [name]),
       ]
     }
+    let names = ([name] + correction.otherServices).distinct().sorted()
+    let all = Phrase.list(names)
     guard correction.files.isEmpty || correction.isOfFailedBuild else {
-      return activation.steps(
-        for: correction.files, rebuilt: serviceToBuild(after: correction.files, among: [name]))
+      let built = names.filter { other in
+        (other == name || !evidence.standing(of: other).isIdle)
+          && serviceToBuild(after: correction.files, among: [other]) != nil
+      }
+      return activation.steps(for: correction.files, building: built)
     }
     guard correction.needsBuild, service.build != nil else {
-      return [step("Recreate \(name)", .recreate(correction.needsPull ? .newest : .named), [name])]
+      return [step("Recreate \(all)", .recreate(correction.needsPull ? .newest : .named), names)]
     }
     // A failed build keeps Compose from starting any service, and its output does not show if they run.
     let othersMayBeDown = correction.isOfFailedBuild && evidence.model.services.count > 1
     let remark = othersMayBeDown ? " (at a first start, repeat your up command instead)" : ""
-    return [step("Build and recreate \(name)\(remark)", .recreate(.built), [name])]
+    return [step("Build and recreate \(all)\(remark)", .recreate(.built), names)]
   }
 
   /// Starts a project that has no container; a log alone does not show that.

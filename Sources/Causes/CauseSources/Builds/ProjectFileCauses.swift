@@ -31,9 +31,24 @@ struct ProjectFileCauses: CauseSource {
     }
     return lines.firstResult { line in
       (process.mismatch(for: line) ?? refusal?.mismatch(for: line)).map { mismatch in
-        stack.candidate(of: mismatch, in: service, quoting: line)
+        stack.candidate(of: sharing(mismatch, at: line, of: error), in: service, quoting: line)
       }
     }
+  }
+
+  /// The mismatch with the edits for the other services that log the same error.
+  private func sharing(_ mismatch: FileMismatch, at line: Evidence, of error: IncidentError)
+    -> FileMismatch
+  {
+    guard mismatch.correction?.files.isEmpty == false else { return mismatch }
+    var shared = mismatch
+    for service in error.line.map(stack.services(sharing:)) ?? [] {
+      guard let other = process(of: service).mismatch(for: line)?.correction, !other.files.isEmpty,
+        other.caution == mismatch.correction?.caution
+      else { continue }
+      shared.correction?.include(other, of: service, readFile: stack.evidence.readFile)
+    }
+    return shared
   }
 
   private func ofListener(behind error: IncidentError) -> Candidate? {

@@ -50,7 +50,8 @@ struct ExitedServers: CauseSource {
     }
     let line = stack.decisive[name]
     guard stack.model.isMeantToRun(container), line.flatMap(stack.trace) == nil else { return nil }
-    if let usage = UsageText(stack.lastLines(Self.usageLines, of: name)), !usage.rejectsArgument,
+    if let usage = UsageText(Array(stack.tail(of: name).suffix(Self.usageLines))),
+      !usage.rejectsArgument,
       status == 0 || usage.serverSubcommand != nil || line?.failureClass == nil
     {
       let mismatch = server.printingUsage(offering: usage.serverSubcommand)
@@ -63,23 +64,5 @@ struct ExitedServers: CauseSource {
     var candidate = stack.candidate(of: server.withoutReason, in: name, quoting: nil)
     (candidate.ground, candidate.link) = (.earlyExit, .known)
     return candidate
-  }
-}
-
-extension ObservedStack {
-  /// The bytes of a service's log; empty if it is not at hand.
-  func log(of service: String) -> [UInt8] {
-    let source = logs.first { log in log.service == service }?.sources.last
-    return source.flatMap(evidence.readFile) ?? []
-  }
-
-  /// The last lines of a service's log, without the engine's times.
-  func lastLines(_ count: Int, of service: String) -> [String] {
-    log(of: service).suffix(64 << 10).split(separator: 0x0A).suffix(count).map { bytes in
-      let line = String(decoding: bytes, as: UTF8.self)
-      let stamp = line.prefix { character in character != " " }
-      return Timestamp(rfc3339: String(stamp)) == nil
-        ? line : String(line.dropFirst(stamp.count + 1))
-    }
   }
 }

@@ -34,19 +34,25 @@ struct MissingEnvironment: CauseSource {
   private func candidate(for service: ComposeService, _ line: DecisiveLine, _ error: IncidentError)
     -> Candidate?
   {
-    let missed = missedVariables(of: service, in: line, error)
+    let faulty = stack.faultyVariables(in: line)
+    let missed = missedVariables(of: service, in: line, error, besides: faulty.map(\.name))
     let sources = missed.flatMap { name in service[environment: name]?.variables.map(\.name) ?? [] }
     guard !missed.isEmpty, let draft = draft(named: missed + sources),
       let after = draft.draftedStack.service(named: service.name),
-      let name = missed.first(where: { name in after[environment: name]?.value.isEmpty == false }),
-      let correction = correction(of: draft)
+      case let filled = missed.filter({ name in after[environment: name]?.value.isEmpty == false }),
+      !filled.isEmpty, var correction = correction(of: draft)
     else { return nil }
+    let remaining = faulty.map(\.name).filter { name in !filled.contains(name) }
+    if !remaining.isEmpty, correction.remainingTask == nil {
+      correction.remainingTask = "Also set \(Phrase.list(remaining, max: 12)) as the error asks"
+    }
+    let names = Phrase.list(filled, max: 3) + (filled.count == 1 ? " is" : " are")
     let paths = correction.files.keys.sorted()
     let state =
       paths.contains { path in stack.evidence.readFile(path) == nil } ? "missing" : "incomplete"
     var candidate = Candidate(
       .setup, link: .named, "docker/env-missing",
-      "\(name) is not set, since \(paths.listed(max: 2)) is \(state)",
+      "\(names) not set, since \(paths.listed(max: 2)) is \(state)",
       service: service.name, failureClass: .settingMissing)
     candidate.quote(line.evidence)
     candidate.repair = .corrected(correction, service: service.name)
@@ -75,7 +81,8 @@ struct MissingEnvironment: CauseSource {
 
   /// The names in the error, or a server's passwords, for which the service has no value.
   private func missedVariables(
-    of service: ComposeService, in line: DecisiveLine, _ error: IncidentError
+    of service: ComposeService, in line: DecisiveLine, _ error: IncidentError,
+    besides known: [String]
   ) -> [String] {
     var names: [String] = []
     if isUninitialised(service.name) {
@@ -87,7 +94,9 @@ struct MissingEnvironment: CauseSource {
         words.filter { word in word == word.uppercased() }
         + error.objects.map { name in name.uppercased() }
     }
-    return names.distinct().filter { name in service[environment: name]?.value.isEmpty != false }
+    return (known + names).distinct().filter { name in
+      service[environment: name]?.value.isEmpty != false
+    }
   }
 
   private func isUninitialised(_ service: String) -> Bool {

@@ -9,7 +9,7 @@ import Intake
 import Remedies
 import StackModel
 
-/// Leads a missing table to the client whose project has the command that creates it.
+/// Leads a missing table or column to the client whose project has the command that creates it.
 struct MissingTables: CauseSource {
   let stack: ObservedStack
 
@@ -22,23 +22,37 @@ struct MissingTables: CauseSource {
       stack.model.dependencies(of: client).contains(line.service) && stack.decisive[client] != nil
     }
     let service = migrations[line.service] == nil && clients.count == 1 ? clients[0] : line.service
-    guard let migration = migrations[service],
-      let name = statedTable(in: line) ?? tableOfDatabase(behind: line)
-    else { return [] }
-    let table = name.isEmpty ? "its tables" : "the table \(name)"
+    guard let migration = migrations[service], let title = title(for: line, migration) else {
+      return []
+    }
     var candidate = Candidate(
-      .setup, link: .named, "failure/database-not-prepared", "No migration has created \(table)",
+      .setup, link: .named, "failure/database-not-prepared", title,
       service: service, confidence: .likely, failureClass: .databaseNotPrepared)
     candidate.cause.objects = line.objects
     candidate.quote(line.evidence)
     let databases = stack.model.dependencies(of: service).filter { name in
       stack.model.service(named: name)?.product?.isDatabase == true
     }
+    let isMounted = stack.model.service(named: service)?.volumes.compactMap(\.projectSource)
+      .contains { folder in folder.isEmpty || migration.changedModel?.isWithin(folder) == true }
     candidate.advise(
-      Remedy(
-        migration, of: service, database: databases.count == 1 ? databases.first : nil,
-        isRunning: isRunning(service), in: stack.known))
+      Remedy(writing: migration, of: service, isMounted: isMounted == true, in: stack.known)
+        ?? Remedy(
+          migration, of: service, database: databases.count == 1 ? databases.first : nil,
+          isRunning: isRunning(service), in: stack.known))
     return [candidate]
+  }
+
+  private func title(for line: DecisiveLine, _ migration: SetupFacts.Migration) -> String? {
+    if let column = LookupWording.missingColumn.values(in: line.evidence.text)?["name"] {
+      return migration.changedModel.map { model in
+        "\(model) has the column \(column), and no migration adds it"
+      } ?? "The migration that adds the column \(column) has not run"
+    }
+    guard migration.changedModel == nil,
+      let name = statedTable(in: line) ?? tableOfDatabase(behind: line)
+    else { return nil }
+    return "No migration has created \(name.isEmpty ? "its tables" : "the table \(name)")"
   }
 
   private func statedTable(in line: DecisiveLine) -> String? {

@@ -8,7 +8,7 @@ import Intake
 import Remedies
 import StackModel
 
-/// Leads a missing table to the init script that creates it, and that its database has never run.
+/// Leads a missing table or column to the init script that creates it, and that its database has never run.
 struct SkippedInitScripts: CauseSource {
   let stack: ObservedStack
 
@@ -17,19 +17,25 @@ struct SkippedInitScripts: CauseSource {
     BuiltInPatterns.words("setup/deleting-statements"))
 
   func candidates(for error: IncidentError) -> [Candidate] {
-    guard let line = error.line, let stated = StatedError(line.evidence), stated.kind == .table,
-      let table = stated.name.lowercased().split(separator: ".").last.map(String.init)
+    guard let line = error.line else { return [] }
+    let column = LookupWording.missingColumn.values(in: line.evidence.text)?["name"]
+    let table = StatedError(line.evidence).flatMap { stated in
+      stated.kind == .table ? stated.name : nil
+    }
+    guard let name = (column ?? table)?.lowercased().split(separator: ".").last.map(String.init)
     else { return [] }
     let names = [line.service] + stack.model.dependencies(of: line.service).sorted()
     var candidate = names.compactMap(stack.model.service(named:)).firstResult { server in
-      self.candidate(creating: table, in: server)
+      self.candidate(creating: name, isColumn: column != nil, in: server)
     }
     candidate?.cause.objects = line.objects
     candidate?.quote(line.evidence)
     return [candidate].compactMap(\.self)
   }
 
-  private func candidate(creating table: String, in server: ComposeService) -> Candidate? {
+  private func candidate(creating name: String, isColumn: Bool, in server: ComposeService)
+    -> Candidate?
+  {
     // A container that lacks the mount, or whose log is not known, proves nothing.
     guard server.product?.isDatabase == true, let project = stack.project,
       case let log = stack.log(of: server.name), !log.isEmpty
@@ -41,10 +47,14 @@ struct SkippedInitScripts: CauseSource {
       stack.findings.finding("postgres/initialisation-skipped", about: .service(server.name)) != nil
     return scripts.firstResult { script in
       let words = Self.words(in: stack.evidence.readFile(script.path) ?? [])
-      guard Self.creates(table, words), !log.contains(Array(script.target.utf8)) else { return nil }
+      let isCreated =
+        isColumn
+        ? Self.definesColumn(name, in: stack.evidence.readFile(script.path) ?? [])
+        : Self.creates(name, words)
+      guard isCreated, !log.contains(Array(script.target.utf8)) else { return nil }
       var candidate = Candidate(
         .setup, link: .named, "failure/database-not-prepared",
-        "The init script \(script.path) has not run, so the table \(table) is missing",
+        "The init script \(script.path) has not run, so the \(isColumn ? "column" : "table") \(name) is missing",
         service: server.name, confidence: isSkipped ? .confirmed : .likely,
         failureClass: .databaseNotPrepared)
       candidate.cause.facts = [
@@ -55,7 +65,10 @@ struct SkippedInitScripts: CauseSource {
       let script = InitScript(
         path: script.path, changesRows: !Self.deletingWords.isDisjoint(with: statements),
         addsRows: words.contains("insert"), createsDatabase: words.contains(["create", "database"]))
-      candidate.advise(Remedy(running: script, in: server.name, stack.known))
+      candidate.advise(
+        isColumn
+          ? Remedy(adding: name, definedBy: script)
+          : Remedy(running: script, in: server.name, stack.known))
       return candidate
     }
   }
@@ -68,6 +81,17 @@ struct SkippedInitScripts: CauseSource {
       line.filter { character in !"\"`".contains(character) }
         .split { character in !character.isAlphanumeric(or: "_.") }
     }.map(String.init)
+  }
+
+  /// Whether a name begins an item of a `CREATE TABLE`, and has its type after it.
+  private static func definesColumn(_ column: String, in script: [UInt8]) -> Bool {
+    script.split(separator: UInt8(ascii: ";")).contains { statement in
+      words(in: Array(statement)).starts(with: ["create", "table"])
+        && statement.split(whereSeparator: "(,".utf8.contains).contains { item in
+          let parts = words(in: Array(item))
+          return parts.count > 1 && parts[0] == column
+        }
+    }
   }
 
   private static func creates(_ table: String, _ words: [String]) -> Bool {

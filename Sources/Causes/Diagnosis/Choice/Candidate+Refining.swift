@@ -27,7 +27,8 @@ extension Candidate {
     let isSameClass = known.cause.failureClass == cause.failureClass
     return switch ground {
     case .ownCode, .initScript: known.isOfFile
-    case .projectFiles, .projectLine, .setup, .portHolder: known.ground == .causeFile && isSameClass
+    case .projectFiles, .projectLine, .setup, .variable, .portHolder:
+      known.ground == .causeFile && isSameClass
     case .failedCommand:
       known.ground == .causeFile
         && (isSameClass || known.complaints.contains(where: \.isStartError))

@@ -30,6 +30,8 @@ package enum CauseGround: String, CaseIterable, Comparable, Sendable {
   case upgrade
   /// The failure began with the versions that a rebuild installed.
   case rebuild
+  /// The code uses an unknown name, and the project defines exactly one that is similar.
+  case similarName = "similar-name"
   /// The manifest, the build or a mount shows why an import fails.
   case dependency
   /// A line of the project's files is at fault, and its correction is not known.
@@ -40,6 +42,8 @@ package enum CauseGround: String, CaseIterable, Comparable, Sendable {
   case failedJob = "failed-job"
   /// The project has the template or the command for what a first start lacks.
   case setup
+  /// An error names variables that are missing, empty or invalid, and their values are not known.
+  case variable
   /// Compose's output names a missing image, network or volume.
   case composeOutput = "compose-output"
   /// A command of Docker or Compose has ended with an error.
@@ -52,6 +56,8 @@ package enum CauseGround: String, CaseIterable, Comparable, Sendable {
   case imageVersion = "image-version"
   /// A server ends with status 0 right after its start, and nothing shows why.
   case earlyExit = "early-exit"
+  /// A service that logs no error is unhealthy, and its health check has printed why.
+  case healthCheck = "health-check"
   /// Only the class of the failure is known.
   case failureClass = "failure-class"
   /// A stack trace ends in the user's code.

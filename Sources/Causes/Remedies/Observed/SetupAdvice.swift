@@ -1,5 +1,6 @@
 import Basics
 package import Diagnosis
+import Findings
 package import StackModel
 
 extension FileCorrection {
@@ -60,6 +61,71 @@ extension Remedy {
       remedy.files[index].after = bytes
     }
     return remedy
+  }
+
+  /// A change by hand, and the builds and restarts that bring it into effect.
+  package init(
+    _ task: String, thenRenewing services: [String], building built: [String], in stack: Deployment
+  ) {
+    self.init([Step(task)] + Self.renewing(services, building: built, in: stack))
+  }
+
+  private static func renewing(_ services: [String], building built: [String], in stack: Deployment)
+    -> [Step]
+  {
+    func steps(_ verb: String, _ action: ContainerOperation.Action, _ names: [String]) -> [Step] {
+      let operations = names.map { name in stack.operation(action, on: name) }
+      return names.isEmpty ? [] : [Step("\(verb) \(Phrase.list(names))", operations: operations)]
+    }
+    return steps("Build and recreate", .recreate(.built), built)
+      + steps("Restart", .restart, services.filter { name in !built.contains(name) })
+  }
+
+  /// Copies the template of a file that some services miss.
+  package init(creating file: SetupFacts.AbsentFile, for services: [String], in stack: Deployment) {
+    let copy = ShellWord.line(["cp", "-n", "./" + file.template, "./" + file.path])
+    var steps = [Step("Create \(file.path) from \(file.template)", command: copy)]
+    if file.hasPlaceholders {
+      steps.append(Step("Replace its placeholders, such as those for passwords, with your values"))
+    }
+    if file.isIgnoredByBuild {
+      steps.append(
+        Step("Mount it at \(file.loggedPath), since .dockerignore keeps it out of the image"))
+    }
+    let isInImage = !file.isMounted && !file.isIgnoredByBuild
+    self.init(
+      steps + Self.renewing(services, building: file.isMounted ? [] : services, in: stack),
+      danger: isInImage && file.hasPlaceholders
+        ? "The build copies \(file.path), so whoever gets the image can read its secrets." : nil)
+  }
+
+  /// Writes the migration for a changed model, and runs it; nil if the project has that migration.
+  package init?(
+    writing migration: SetupFacts.Migration, of service: String, isMounted: Bool,
+    in stack: Deployment
+  ) {
+    guard let model = migration.changedModel, let writing = migration.writingWords else {
+      return nil
+    }
+    func command(_ words: [String]) -> String? {
+      let run = (stack[service] ?? DeployedService(service)).composeRun + ["--entrypoint"]
+      return stack.compose.isEmpty
+        ? nil
+        : ShellWord.line(stack.compose + run + words.prefix(1) + [service] + words.dropFirst())
+    }
+    // A file that is written in a container without a mount is lost with that container.
+    let write =
+      isMounted
+      ? [Step("Write the migration for \(model)", command: command(writing))]
+      : [
+        Step(
+          "Write the migration for \(model): run \(writing.joined(separator: " ")) in your checkout"
+        )
+      ]
+        + Self.renewing([service], building: [service], in: stack)
+    self.init(
+      write + [Step("Read the new migration, and run it", command: command(migration.words))],
+      danger: "A generated migration may drop a renamed column with its data. Read it first.")
   }
 
   /// Runs a project's migration in a service, or gives its file of SQL to that service's database.

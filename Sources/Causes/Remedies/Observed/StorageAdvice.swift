@@ -20,7 +20,7 @@ package struct InitScript {
 extension Remedy {
   /// Runs an init script on a database that has data; a script that deletes gets no command.
   package init(running script: InitScript, in server: String, _ stack: Deployment) {
-    let keepsVolume = "Do not delete the volume to make the script run: it holds your data."
+    let keepsVolume = Self.keepsVolume
     guard !script.changesRows else {
       self.init(
         [Step("Run only the statements of \(script.path) that create what is missing")],
@@ -48,6 +48,16 @@ extension Remedy {
       script.addsRows ? " If a part of the script has run before, its rows are added again." : ""
     self.init([step], danger: keepsVolume + twice)
   }
+
+  /// Adds a column to a table that an earlier version of an init script has created.
+  package init(adding column: String, definedBy script: InitScript) {
+    self.init(
+      [Step("Add the column \(column) with ALTER TABLE, as \(script.path) defines it")],
+      danger: Self.keepsVolume)
+  }
+
+  private static let keepsVolume: String =
+    "Do not delete the volume to make the script run: it holds your data."
 
   /// Gives a mounted folder to the user of a service; nil if others may depend on its owner.
   ///

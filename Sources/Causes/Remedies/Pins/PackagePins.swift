@@ -57,6 +57,25 @@ package struct PackagePins {
     return correction
   }
 
+  /// The correction for a package that has to be newer; it has no edit where a lock file decides.
+  package func correction(raising name: String, to version: String, at place: String)
+    -> FileCorrection
+  {
+    var correction = FileCorrection("Raise \(name) to \(version) at \(place)")
+    var files: [String: String] = [:]
+    let installer = Installer.all.first { installer in
+      guard !installer.isOfSystem, let own = installer.packageName(in: name) else { return false }
+      let wanted = PackageUpdate(own, from: version, to: version, installer: installer.name)
+      return pin(wanted, in: &files, mayAdd: false)
+    }
+    correction.files = files.mapValues { text in Array(text.utf8) }
+    if installer == nil { correction.action += ", and update the lock file if there is one" }
+    if Installer.all.contains(where: { known in known[.migrating].contains(name.lowercased()) }) {
+      correction.caution = "A newer \(name) may migrate the data, so back that up first."
+    }
+    return correction
+  }
+
   private static func formerVersion(of update: PackageUpdate) -> String {
     "\(update.name) \(update.runtime?.series(of: update.from) ?? update.from)"
   }
@@ -69,7 +88,9 @@ package struct PackagePins {
   }
 
   /// Edits the place that names the package, or else adds it; false if there is no such place.
-  private func pin(_ update: PackageUpdate, in files: inout [String: String]) -> Bool {
+  private func pin(_ update: PackageUpdate, in files: inout [String: String], mayAdd: Bool = true)
+    -> Bool
+  {
     guard let build, Installer.isVersion(update.from) else { return false }
     func edit(_ path: String, _ change: (String) -> String?) -> Bool {
       let text = files[path] ?? readFile(path).flatMap { String(validating: $0, as: UTF8.self) }
@@ -96,7 +117,8 @@ package struct PackagePins {
     let paths = isLocked ? [] : own.map(\.path)
     return paths.contains { path in edit(path) { text in manifest.replacing(in: text, of: path) } }
       || edit(dockerfile, command.replacing)
-      || paths.contains { path in edit(path) { text in manifest.adding(to: text, of: path) } }
-      || own.isEmpty && edit(dockerfile, command.adding)
+      || mayAdd
+        && paths.contains { path in edit(path) { text in manifest.adding(to: text, of: path) } }
+      || mayAdd && own.isEmpty && edit(dockerfile, command.adding)
   }
 }

@@ -21,6 +21,7 @@ struct MigrationSearch {
   private static let frameworks = BuiltInPatterns.table("migrations")
   private static let commandNames = BuiltInPatterns.words("setup/migration-names")
   private static let deletingWords = Set(BuiltInPatterns.words("setup/deleting-words"))
+  private static let migrationFolders = BuiltInPatterns.words("setup/migration-folders")
   private static let programs: Set<String> = ["python", "python3", "flask", "alembic", "aerich"]
 
   init(
@@ -60,12 +61,45 @@ struct MigrationSearch {
     return found
   }
 
-  /// A field of the table's row for the tool that a migration calls.
-  private static func field(_ key: String, of migration: Migration) -> String? {
-    let row = frameworks.first { row in
-      row["call"]?.texts.allSatisfy(migration.words.contains) == true
+  /// The command that adds a column; nil unless a migration or a model has it.
+  func migration(adding logged: String) -> Migration? {
+    let column = logged.split(separator: ".").last.map(String.init) ?? logged
+    // The column of a relation is its field with this ending.
+    let names = [column, column.hasSuffix("_id") ? String(column.dropLast(3)) : column]
+    guard var found = migration(creating: []), !found.words.isEmpty else { return nil }
+    let files = Dictionary(grouping: sources.filter(ServiceFiles.isWrittenByHand)) { path in
+      path.split(separator: "/").dropLast().map(String.init).contains(
+        where: Self.migrationFolders.contains)
     }
-    return row?[key]?.text
+    let model = files[false]?.first { path in
+      path.containsBytes(of: "model")
+        && (folder.text(of: path) ?? "").split(separator: "\n").contains { line in
+          names.contains(String(line.trimmingBlanks.prefix { $0.isAlphanumeric(or: "_") }))
+        }
+    }
+    // Another application may have a column of the same name.
+    let all = files[true] ?? []
+    let own = all.filter { path in model.map { path.hasPrefix($0.folderPrefix) } ?? false }
+    let isWritten = (own.isEmpty ? all : own).contains { path in
+      let words = (folder.text(of: path) ?? "").split(whereSeparator: "\"'`:, \n".contains)
+      return names.contains { name in words.contains(name[...]) }
+    }
+    if isWritten { return found }
+    guard let model, let write = Self.field("write", of: found),
+      let verb = Self.row(of: found)?["call"]?.texts.last
+    else { return nil }
+    found.changedModel = model
+    found.writingWords = found.words.prefix { word in word != verb } + ShellWords.split(write)
+    return found
+  }
+
+  /// The table's row for the tool that a migration calls.
+  private static func row(of migration: Migration) -> YAMLNode? {
+    frameworks.first { row in row["call"]?.texts.allSatisfy(migration.words.contains) == true }
+  }
+
+  private static func field(_ key: String, of migration: Migration) -> String? {
+    row(of: migration)?[key]?.text
   }
 
   /// False if the tool's folder is there without any migration, so that its command does nothing.

@@ -35,23 +35,38 @@ struct SetupSurvey {
     if readsEnvironment { addEnvironment(to: &facts, workspace) }
     let unknownToDatabases = tablesUnknownToDatabases
     var paths = facts.templates.values.sorted()
+    var misspelt: [SetupFacts.Misspelling] = []
     for service in project.services.prefix(64) where service.product == nil {
       guard let log = logs[service.name] else { continue }
       let tables =
         StatedError.missingTables(in: String(decoding: log, as: UTF8.self)) + unknownToDatabases
-      if !tables.isEmpty {
+      let column = LookupWording.missingColumn.names(in: log).first
+      if !tables.isEmpty || column != nil {
         let search = MigrationSearch(
           for: service, in: project, folder, sources: sources(of: service))
-        facts.migrations[service.name] = search.migration(creating: tables)
+        facts.migrations[service.name] =
+          column.flatMap(search.migration(adding:))
+          ?? (tables.isEmpty ? nil : search.migration(creating: tables))
       }
       let imports = FailedImport.all(in: log)
       let manifests = (workspace.services[service.name]?.manifests ?? []).prefix(4).map(\.path)
       if imports.contains(where: { failed in failed.member == nil }) {
         paths += manifests.filter { path in path.hasSuffix(".txt") }
       }
+      if !LookupWording.neededVersion.lines(in: log).isEmpty { paths += manifests }
+      misspelt += misspellings(in: log, of: service)
       addVersions(
         of: imports.filter { failed in failed.member != nil }, in: service.name, manifests,
         to: &facts)
+    }
+    let absent = project.services.prefix(64).flatMap { service in
+      absentFiles(in: logs[service.name] ?? [], of: service)
+    }
+    facts.absentFiles = absent.isEmpty ? nil : absent
+    facts.misspellings = misspelt.isEmpty ? nil : misspelt
+    // A diff needs the whole file, and a bundle gets no source file.
+    if workspace.isLive || workspace.isOfSavedLog == true {
+      paths += misspelt.flatMap(\.uses).map(\.file)
     }
     if readsEnvironment || facts != SetupFacts() { workspace.setup = facts }
     let members = paths.distinct().compactMap { path in
@@ -78,7 +93,7 @@ struct SetupSurvey {
   }
 
   /// The files that a service is built from or mounts, without its tests.
-  private func sources(of service: ComposeService) -> [String] {
+  func sources(of service: ComposeService) -> [String] {
     let folders =
       [project.buildOptions(of: service)?.context] + service.volumes.map(\.projectSource)
     let files = folders.compactMap(\.self).flatMap(folder.files).distinct().filter { path in
@@ -110,6 +125,17 @@ struct SetupSurvey {
     for path in project.variableFiles.prefix(8) {
       facts.templates[path] =
         folder.listing.template(of: path) ?? folder.listing.template(of: path.folderPrefix + ".env")
+    }
+    // The template of a subfolder's file may be one folder up, unless Compose needs it there.
+    let isTopNeeded =
+      !project.unsetVariables.isEmpty
+      || project.services.flatMap(\.environmentFiles).contains { file in !file.path.contains("/") }
+    for path in project.variableFiles.prefix(8) where facts.templates[path] == nil && !isTopNeeded {
+      facts.templates[path] = folder.listing.template(near: path)
+    }
+    for service in project.services.prefix(16) where service.build != nil {
+      guard case let packages = clientPackages(of: service), !packages.isEmpty else { continue }
+      facts.clientPackages = (facts.clientPackages ?? [:]).merging([service.name: packages]) { $1 }
     }
     facts.shellVariables = project.unsetVariables.filter { name in environment[name] != nil }
       .distinct()

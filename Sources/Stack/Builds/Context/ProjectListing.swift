@@ -45,6 +45,14 @@ package struct ProjectListing: Codable, Equatable, Sendable {
     }
   }
 
+  /// The same, or else a template in the folder above that has no copy there.
+  package func template(near path: String) -> String? {
+    if let own = template(of: path) { return own }
+    guard path.contains("/"), let name = path.lastPathPart else { return nil }
+    let above = ImagePath.joined(ImagePath.parent(of: ImagePath.parent(of: path)), name)
+    return files.contains(above) ? nil : template(of: above)
+  }
+
   /// The files below a folder, by their paths from there.
   package func files(below folder: String) -> [String] {
     files.compactMap { file in ImagePath.remainder(of: file, below: folder) }

@@ -191,12 +191,16 @@ package struct EnvironmentDraft {
           slot.name
         ]
       let ownFirst = services.filter { service in service.product == nil } + services
+      let packages = services.flatMap { service in
+        let isReader = !values.names(of: slot.name, in: path, for: service).isEmpty
+        return isReader ? facts.clientPackages?[service.name] ?? [] : []
+      }
       let meaning = names.firstResult(values.meaning)
       if let meaning, serversWithLogin.contains(meaning.server.name),
         ![.host, .port, .driver].contains(meaning.role)
       {
         fill(slot, with: nil)
-      } else if let address = names.firstResult(values.address) {
+      } else if let address = names.firstResult({ name in values.address(name, for: packages) }) {
         fill(slot, with: address)
       } else if names.contains(where: VariableValues.isOwnSecret) {
         if services.allSatisfy(hasNoData) {

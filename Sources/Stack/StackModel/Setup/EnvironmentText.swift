@@ -75,7 +75,7 @@ struct EnvironmentText {
     return value.isEmpty || (isNew && Self.isPlaceholder(value))
   }
 
-  private static func isPlaceholder(_ value: String) -> Bool {
+  static func isPlaceholder(_ value: String) -> Bool {
     placeholders.contains(where: value.hasPrefix) || value.contains("://<")
   }
 

@@ -117,8 +117,16 @@ struct VariableValues {
     Self.clientSettings.first { row in row["kind"]?.text == server.product?.kind }
   }
 
-  /// The value by which a client reaches a server of this stack.
-  func address(_ name: String) -> String? {
+  /// The scheme of a server's URL, which for some packages also names the driver.
+  private func scheme(of server: ComposeService, for packages: [String]) -> String? {
+    let driver = settings(of: server)?["drivers"]?.items.first { driver in
+      driver["packages"]?.texts.allSatisfy(packages.contains) == true
+    }
+    return (driver ?? settings(of: server))?["scheme"]?.text
+  }
+
+  /// The value by which a client with some packages reaches a server of this stack.
+  func address(_ name: String, for packages: [String]) -> String? {
     guard let (server, role) = meaning(of: name) else { return nil }
     let accounts = stack.accounts(of: server)
     let account = accounts?.users.first
@@ -131,7 +139,7 @@ struct VariableValues {
     case .password: return account?.password?.text
     case .database: return database
     case .url:
-      guard let scheme = settings(of: server)?["scheme"]?.text, let port else { return nil }
+      guard let scheme = scheme(of: server, for: packages), let port else { return nil }
       let place = "\(server.name):\(port)/\((database ?? "").percentEncoded)"
       guard let account, let password = account.password?.text else {
         return settings(of: server)?["login"] == nil ? "\(scheme)://\(place)" : nil
