@@ -109,6 +109,23 @@ struct LookupTests {
     #expect(text.contains("cp -n") && text.contains("placeholders") == hasSome, "\(text)")
   }
 
+  @Test(arguments: [(["api", "jobs"], true), (["api"], false)])
+  func aWrongCommandIsCorrectedInEachServiceThatFailsOfIt(failing: [String], hasBoth: Bool) throws {
+    let compose = """
+      services:
+        api:
+          build: .
+          command: python mian.py
+        jobs:
+          build: .
+          command: python mian.py --jobs
+      """
+    let text = try report(
+      "python: can't open file '/app/mian.py': [Errno 2] No such file or directory", compose, [:],
+      of: failing)
+    #expect(text.contains("python main.py --jobs") == hasBoth, "\(text)")
+  }
+
   // MARK: Similar names
 
   @Test(arguments: [
