@@ -12,8 +12,13 @@ extension OutageOnset {
   /// Whether it is a deployment or a first start, and took no longer than those do.
   var isInterruption: Bool {
     guard let first = outage.first, let last = outage.last, isDeployment else { return false }
+    // A server that answers with errors has started, even if its log is gone.
+    let isAnswered =
+      !unlogged.isEmpty
+      && service(outage.front).map { $0.isProxy && !$0.activity.hasGatewayErrors(in: outage) }
+        == true
     let limit =
-      isWaitForNewContainer || followsFault
+      (isWaitForNewContainer || followsFault) && !isAnswered
       ? OutagePolicy.maxDeployment : OutagePolicy.maxInterruption
     let isBrief =
       outage.countsRequests && last.seconds(since: first) <= limit
@@ -71,11 +76,37 @@ extension OutageOnset {
   }
 
   private func hasCrashed(_ service: ServiceTimeline) -> Bool {
-    let ends = (service.container?.pastCrashes ?? []).compactMap(\.end)
-    let crashed = ends.contains { end in
+    mayCause(service.name) && (crashedMeanwhile(service) || isLooping(service))
+  }
+
+  private func crashedMeanwhile(_ service: ServiceTimeline) -> Bool {
+    (service.container?.pastCrashes ?? []).compactMap(\.end).contains { end in
       outage.overlaps(end, nil, within: OutagePolicy.lead) && !isOfOtherOutage(end)
     }
-    return mayCause(service.name) && (crashed || isLooping(service))
+  }
+
+  /// Whether a service crashed, or most failures of a past outage came while it did not run.
+  ///
+  /// Otherwise it was deployed, and what it did afterwards is the fault.
+  func endExplainsFailures(_ service: ServiceTimeline) -> Bool {
+    guard outage.status != .ongoing, outage.kind == .failed, outage.measure == .work,
+      !crashedMeanwhile(service), let front = self.service(outage.front)
+    else { return true }
+    let stops = service.ends + service.loggedStops
+    let ready = service.readyLines.flatMap { [$0.first, $0.last] }.compactMap(\.time)
+    let starts = service.starts.compactMap(\.last.time)
+    let work = FailedWork.all(of: outage, in: front.activity)
+    let inGaps = work.filter { share in
+      guard let time = share.failures.first.time,
+        let stop = stops.filter({ stop in stop <= time }).max()
+      else { return true }
+      // A program that logs no ready line needs a moment after the start of its container.
+      let nextStop = stops.filter { other in other > time }.min()
+      let isOfRun = { (start: Timestamp) in start >= stop && start <= nextStop ?? start }
+      let back = ready.filter(isOfRun).min() ?? starts.filter(isOfRun).min()
+      return back.map(time.seconds(since:)) ?? 0 <= OutagePolicy.lag
+    }
+    return 2 * inGaps.total >= work.total
   }
 
   /// Whether a start or an end lies beyond the middle of a pause between this outage and another.
@@ -91,7 +122,9 @@ extension OutageOnset {
 
   /// Whether a server did not listen whose start at that time would be lost with its log.
   private var isRefusedByReplacedServer: Bool {
-    !unlogged.isEmpty && lines.contains { line in line.symptom.failureClass == .connectionRefused }
+    guard !unlogged.isEmpty else { return false }
+    return lines.contains { line in line.symptom.failureClass == .connectionRefused }
+      || service(outage.front)?.foundNoServer(in: outage) == true
   }
 
   func isLooping(_ service: ServiceTimeline) -> Bool {

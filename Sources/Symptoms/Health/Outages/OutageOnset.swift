@@ -74,9 +74,8 @@ struct OutageOnset {
       }
       let own = every.filter { isDuring($0) }
       if let last = own.compactMap(\.last.time).max() { starts.append((service, last)) }
-      if isLooping(service) || endedAtOnset(service, isRestarted: !own.isEmpty) {
-        ended.append(service)
-      }
+      let hasEnded = endedAtOnset(service, isRestarted: !own.isEmpty)
+      if isLooping(service) || hasEnded && endExplainsFailures(service) { ended.append(service) }
     }
     self.outage.restarted = starts.sorted { $0.time < $1.time }.map(\.service.name)
     lines = withoutErrorsOfRepair(newLines(among: all, read)).sorted {
@@ -140,6 +139,7 @@ struct OutageOnset {
       return left.burst.count > right.burst.count
     }
     return likeliest.prefix(OutagePolicy.maxLines).compactMap { service, kind, burst in
+      let kind = service.sampled(kind, at: burst.first)
       guard let symptom = read(kind, burst, service.name),
         // A program that starts warns about many things; a proxy warns once of a server that is down.
         symptom.level >= .error || symptom.isSeries && !outage.restarted.contains(service.name)
@@ -221,6 +221,18 @@ struct OutageOnset {
     let lead = outage.failures.first.seconds(since: burst.first) ?? 0
     let pace = (burst.seconds ?? 0) / Double(max(1, burst.count - 1))
     if kind.role != .error, lead > OutagePolicy.lead, pace > OutagePolicy.lag { return false }
+    // A few lines of a kind that also comes while all is well must go with most failures.
+    let share = (burst.sharedSeconds(with: outage.failures) + 1) / ((burst.seconds ?? 0) + 1)
+    let inside = Double(burst.count) * max(0, share)
+    if outage.failedRequests != nil, inside < Double(HealthPolicy.longSeries),
+      inside * HealthPolicy.margin < Double(outage.failures.count)
+    {
+      let strays = kind.bursts.kept.flatMap { [$0.first, $0.last] }.filter { place in
+        place.time != nil
+          && !all.contains { $0.overlaps(place.time, nil, within: OutagePolicy.lead) }
+      }
+      if Set(strays.map(\.record)).count > 1 { return false }
+    }
     let inOutages = kind.bursts.kept.filter { other in
       other == burst
         || all.contains {
@@ -275,6 +287,14 @@ extension ServiceTimeline {
     return readyLines + recorded.map { Burst(first: $0, last: $0, count: 1) }
   }
 
+  /// The times of the lines about its own stops.
+  var loggedStops: [Timestamp] {
+    let kinds = activity.kinds.filter { kind in
+      kind.role != .error && WorkSign.stop.isIn(kind.text)
+    }
+    return kinds.flatMap(\.bursts.kept).flatMap { [$0.first, $0.last] }.compactMap(\.time)
+  }
+
   /// The ends of its runs that the engine knows.
   var ends: [Timestamp] { (allRuns.map(\.end) + [container?.finished]).compactMap { $0 } }
 
@@ -308,12 +328,35 @@ extension ServiceTimeline {
     return group?.sample.text ?? String(kind.text.prefix { $0 != "\n" })
   }
 
+  private func instance(of kind: Activity.Kind, at place: Occurrence) -> ErrorGroup.Instance? {
+    activity.errors.all.first { group in group.key.matches(kind.first.errorKey) }?
+      .instance(at: place)
+  }
+
+  /// The kind without the values of its first record, where an earlier release kept none of a later burst.
+  fileprivate func sampled(_ kind: Activity.Kind, at place: Occurrence) -> Activity.Kind {
+    guard kind.bursts.kept.first?.first != place, instance(of: kind, at: place) == nil else {
+      return kind
+    }
+    var own = kind
+    let group = activity.errors.all.first { group in group.key.matches(kind.first.errorKey) }
+    if let latest = kind.latest, kind.bursts.kept.last?.first == place {
+      own.first = latest
+    } else if let error = group?.error, error.type != nil, place.time != nil {
+      own.first.excerpt = Excerpt(written: error.text, message: error.text)
+    }
+    return own
+  }
+
+  /// A line of the burst that begins at a place, with the values of that time where they were kept.
   func line(_ kind: Activity.Kind, at place: Occurrence) -> DecisiveLine {
     // A kind may have begun in the log of an earlier container.
     let isLatest = kind.bursts.kept.dropFirst().last?.first == place
+    let ofLatest = isLatest ? kind.latest?.excerpt.words.message.prefix { $0 != "\n" } : nil
+    let text = instance(of: kind, at: place)?.line.text ?? ofLatest.map(String.init)
     let evidence = Evidence(
       source: isLatest ? kind.latest?.source ?? kind.source : kind.source, line: place.line,
-      time: place.time, text: message(of: kind), errorKey: kind.first.errorKey)
+      time: place.time, text: text ?? message(of: kind), errorKey: kind.first.errorKey)
     return DecisiveLine(service: name, evidence: evidence)
   }
 }

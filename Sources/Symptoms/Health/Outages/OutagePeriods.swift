@@ -25,7 +25,7 @@ package struct OutagePeriods {
     isIgnored: (_ id: String, _ root: String) -> Bool
   ) {
     self.present = present
-    services = whole ?? present
+    services = (whole ?? present).withProxiesByTraffic
     self.read = read
     let all = onsets(
       of: outagesOfWork(now: now).compactMap(endedWithItsContainer).flatMap(dividedByFault))
@@ -104,7 +104,13 @@ package struct OutagePeriods {
     ]
     var found: [Outage] = []
     for outage in kinds.flatMap({ Self.overlapping($0).compactMap(atFront) }) {
-      if let graver = found.firstIndex(where: { Self.covers($0, outage) }) {
+      // A gap seems to last as long as the lines after a look are lost.
+      let front = services.first { service in service.name == outage.front }
+      let looks = outage.measure == .gap ? front?.activity.lostPeriods ?? [] : []
+      let look = looks.map(\.lowerBound).first { time in outage.overlaps(time, nil, within: 0) }
+      var seen = outage
+      if let look, outage.status != .ongoing { seen.failures.last.time = look }
+      if let graver = found.firstIndex(where: { Self.covers($0, seen) }) {
         found[graver].slowWork += outage.slowWork
       } else {
         found.append(outage)

@@ -33,12 +33,28 @@ extension OutageOnset {
   private func errorPoints(to name: String) -> Bool {
     if outage.isOfWaiting || name == serverAtOnset { return true }
     let phrases = Set(lines.filter { line in line.name == name }.flatMap(\.symptom.phrases))
+    if lines.contains(where: { line in line.name == name && isRepeatedByClient(line) }) {
+      return true
+    }
     let errors = lines.filter { line in line.name != name }.map(\.symptom)
     return service(outage.front)?.activity.hasGatewayErrors(in: outage) == true
       || errors.contains { error in
         error.mentions.contains(name) || !phrases.isDisjoint(with: error.phrases)
           || error.peers.isEmpty && (error.isAboutPeer || error.isAboutClient)
       }
+  }
+
+  /// Whether a service without requests logs an error as often as one with requests ends its own with it.
+  private func isRepeatedByClient(_ line: Line) -> Bool {
+    guard line.symptom.isSeries, line.service.activity.requests == 0,
+      let message = line.evidence.text.split(separator: ": ").last?.drop(while: \.isWhitespace),
+      message.contains(" ")
+    else { return false }
+    return lines.contains { other in
+      outage.services.contains(other.name) && other.name != line.name
+        && other.evidence.text.hasSuffix(message) && !line.symptom.isException
+        && abs(other.symptom.count - line.symptom.count) < HealthPolicy.minRepeats
+    }
   }
 
   private func worksMeanwhile(_ activity: Activity) -> Bool {
@@ -184,7 +200,7 @@ extension OutageOnset {
     }
     let needed = Set(own.flatMap(\.service.dependencies))
     func depth(_ line: Line) -> (Int, Int) {
-      (needed.contains(line.name) ? 1 : 0, line.isOfServer ? 1 : 0)
+      (needed.contains(line.name) ? 1 : 0, line.isOfServer || isRepeatedByClient(line) ? 1 : 0)
     }
     return own.max { depth($0) < depth($1) }
   }
