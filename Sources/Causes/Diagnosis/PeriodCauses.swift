@@ -145,7 +145,7 @@ struct PeriodCauses {
   /// The chosen cause; else a crash, the class of its line, or what the period shows of the root.
   private func summary(of incident: Incident, _ cause: FoundCause?) -> Incident.Cause {
     if let cause, !cause.isEcho || incident.outage?.countsRequests != true {
-      return .init(cause.id, cause.title, isTitle: true)
+      return .init(cause.id, cause.statement, isTitle: true)
     }
     let root = incident.root
     guard let outage = incident.outage else {
@@ -172,7 +172,7 @@ extension FoundCause {
   /// The incident that only this cause shows.
   func incident(at root: String) -> Incident {
     var incident = Incident(root: root, since: first, until: last)
-    incident.cause = .init(id, title, isTitle: true)
+    incident.cause = .init(id, statement, isTitle: true)
     incident.cause.evidence = supporting
     return incident
   }

@@ -2,6 +2,14 @@ package import Findings
 
 /// What each service's log holds over time, and what the service has done lately.
 package struct ActivityTable: Equatable, Sendable {
+  /// Requests that failed with one status.
+  package struct Responses: Equatable, Sendable {
+    package let status: Int
+    package let requests: Burst
+
+    package init(status: Int, requests: Burst) { (self.status, self.requests) = (status, requests) }
+  }
+
   package struct Row: Equatable, Sendable {
     package var service: String
     /// What a chart calls it.
@@ -9,6 +17,10 @@ package struct ActivityTable: Equatable, Sendable {
     package var intervals: IntervalCounts
     /// When it was deployed or restarted, apart from the start of the whole stack.
     package var starts: [Timestamp] = []
+    /// When its containers were replaced, also those that are gone.
+    package var recreations: [Timestamp] = []
+    /// The failed requests of the past outages that are counted in its log.
+    package var failedResponses: [Responses] = []
     /// `150 requests, none failed`.
     package var summary: String = "no lines"
     package var unit: WorkUnit = .request

@@ -11,6 +11,7 @@ extension String {
     "A", "An", "The", "This", "It", "Its", "Two", "No", "Nothing", "More", "Some", "Several",
     "One", "Each", "All", "Too", "Client", "Containers", "Services", "Network", "Files", "Data",
     "Replicas", "Separate", "Memory", "Disk", "Async", "Requests", "Permission", "Another",
+    "Probably",
   ]
 
   /// A title as the continuation of a sentence.

@@ -102,7 +102,6 @@ struct IncidentEndings {
   }
 
   private func start(ending incident: Incident, _ activity: ActivityTable) -> String? {
-    let containers = evidence.engine.inspections.values.filter { $0.service == incident.root }
     func timeAtEnd(_ times: [Timestamp]) -> String? {
       let own = times.filter { time in isAtEnd(time, of: incident) }.sorted()
       // What followed the first start after the last failure found nothing left to end.
@@ -110,14 +109,7 @@ struct IncidentEndings {
       return (next ?? own.last).map { time in clock(time, in: incident) }
     }
     let name = incident.replica ?? incident.root
-    // Only the events know of a container that was replaced before anybody looked at it.
-    let unseen = evidence.engine.events.values.filter { event in
-      event.service == incident.root && event.action == "create"
-    }
-    let creations =
-      containers.map(\.created) + earlierContainers(of: incident.root).map(\.created)
-      + unseen.map(\.time)
-    if let time = timeAtEnd(creations.compactMap(\.self)) {
+    if let time = timeAtEnd(evidence.creations[incident.root] ?? []) {
       return "\(name) was recreated at \(time)"
     }
     let logged = activity.rows.first { row in row.service == incident.root }?.starts ?? []

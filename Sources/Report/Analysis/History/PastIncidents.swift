@@ -16,7 +16,7 @@ struct PastIncidents {
   init(_ stack: ExaminedStack) { self.stack = stack }
 
   func complete(_ report: inout TriageReport) {
-    var past = report.assessment.recovered.map(withKeptCrash)
+    var past = report.assessment.recovered.map(withKeptCrash).map(withKeptErrors)
     let others = report.assessment.interruptions + report.assessment.incidents
     for sighting in stack.evidence.history.sightings {
       let index = index(of: sighting, in: past)
@@ -34,6 +34,10 @@ struct PastIncidents {
         }
       }
     }
+    let deployments = past.filter { incident in past.contains(where: incident.isDeployment(of:)) }
+    past.removeAll(where: deployments.contains)
+    report.assessment.interruptions += deployments
+    report.assessment.interruptions.sort { $0.since?.nanoseconds ?? 0 < $1.since?.nanoseconds ?? 0 }
     // A kept log cannot be cut at the start of a chosen period.
     if let since = stack.evidence.selection?.since, !stack.deleted.containers.isEmpty {
       past.removeAll { incident in incident.until ?? since < since }
@@ -50,6 +54,7 @@ struct PastIncidents {
     }
     report.assessment.recovered = past
     report.addDeletedLogs(stack.deleted, since: stack.evidence.selection?.since)
+    report.addPastActivity(of: stack)
     guard past.contains(where: { incident in incident.sighting != nil }) else { return }
     past.sort { left, right in left.until?.nanoseconds ?? .max > right.until?.nanoseconds ?? .max }
     report.assessment.replaceRecovered(with: past)
@@ -66,6 +71,20 @@ struct PastIncidents {
     var result = incident
     result.cause = Incident.Cause(
       Incident.crashID, "\(incident.root) crashed with exit status \(status)")
+    return result
+  }
+
+  /// Prolongs a fault that a report saw in part to the last of its errors that a pipe has kept.
+  private func withKeptErrors(_ incident: Incident) -> Incident {
+    guard incident.outage == nil, incident.kind == .failed, !incident.isPeriodExact,
+      let end = incident.until
+    else { return incident }
+    let groups = stack.deleted.parts[incident.root, default: []].flatMap(\.activity.errors.all)
+    let series = groups.flatMap(\.bursts.kept).filter { burst in
+      burst.first.time == incident.since && burst.wentOn(at: end)
+    }
+    var result = incident
+    result.until = (series.compactMap(\.last.time) + [end]).max()
     return result
   }
 
@@ -93,9 +112,18 @@ struct PastIncidents {
       let isBehindFront =
         sighting.causeID != nil && stack.model.reach(of: outage.front).contains(sighting.service)
       return outage.front == sighting.front || (isReading || isBehindFront) && isUnexplained
+        || isReading && isFeltByRoot(sighting, of: incidents[index])
         || outage.isOfRefusals && sighting.change != nil
     }
     return same.count == 1 ? same.first : nil
+  }
+
+  /// Whether the root of an incident calls the service, and missed a server or began to fail with it.
+  private func isFeltByRoot(_ sighting: Sighting, of incident: Incident) -> Bool {
+    let delay = incident.since?.seconds(since: sighting.first) ?? .infinity
+    return stack.model.reach(of: incident.root).contains(sighting.service)
+      && (incident.outage?.line?.failureClass?.isAboutPeer == true
+        || abs(delay) <= Sighting.tolerance)
   }
 
   private func isOver(_ incident: Incident, in assessment: Assessment) -> Bool {
@@ -150,6 +178,16 @@ extension Incident {
     isPeriodExact = false
   }
 
+  /// Whether a report saw it only as the restart for the change with which another incident began.
+  fileprivate func isDeployment(of fault: Incident) -> Bool {
+    guard let outage, outage.restarted.contains(root), fault.root == root, basis != .logged,
+      outage.failures.seconds ?? .infinity <= Sighting.tolerance, sighting?.fact == nil,
+      let change = sighting?.change, change.time == fault.sighting?.change?.time,
+      let pause = fault.outage?.failures.first.seconds(since: outage.failures.last)
+    else { return false }
+    return pause > 0 && pause <= HealthPolicy.repairDelay
+  }
+
   fileprivate func isSeenAgain(in other: Incident) -> Bool {
     other.root == root && other.cause.id == cause.id && other.overlaps(since, until)
   }
@@ -185,7 +223,7 @@ extension Incident {
     if isSameError, known.line?.around == nil { known.line = seen.line ?? known.line }
     // Once its container is gone, the line is cited in the kept log and not in the present one.
     if isSameError, let source = outage?.line?.evidence.source { known.line?.source = source }
-    known.place = known.place ?? seen.place
+    if isSameError || seen.service == root { known.place = known.place ?? seen.place }
     known.loggedCause = known.loggedCause ?? seen.loggedCause
     known.last = max(known.last, seen.last)
     // No incident begins before its cause.
@@ -204,6 +242,12 @@ extension Incident {
     } else if known.fact == nil, known.isChangeBlamed == true, isGuessed, let change = known.change
     {
       (root, cause.text, cause.isTitle) = (change.service, change.onset(of: change.service), false)
+    } else if let outage, outage.isOfRefusals, root == outage.front, !cause.isTitle,
+      known.fact == nil, seen.isChangeBlamed == true, seen.service != root
+    {
+      // The report still had the log in which the server behind the front refused them.
+      affected = Set(affected + [root]).subtracting([seen.service]).sorted()
+      (root, cause.text) = (seen.service, "\(seen.service) \(outage.state(of: seen.service))")
     }
     sighting = known
   }

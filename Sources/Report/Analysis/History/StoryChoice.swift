@@ -25,9 +25,12 @@ struct StoryChoice {
     let assessment = report.assessment
     let past = assessment.recovered.reversed().map(event(ofPast:))
     let present = assessment.incidents.prefix(Self.maxPresent).flatMap(events(ofPresent:))
-    var events = (past + assessment.interruptions.map(Self.interruption) + present).sorted {
+    let apart = (past + assessment.interruptions.map(Self.interruption) + present).sorted {
       Self.order(of: $0) < Self.order(of: $1)
     }
+    var story = IncidentErrors.story(of: apart, dividing: errors)
+    let timeline = DeploymentTimeline(report: report)
+    let events = timeline.joiningDeployments(story.events)
     let days = Set((events.compactMap(\.first) + events.compactMap(\.last)).map(Phrase.day))
     // The summary of a recovered stack has the day of its outages.
     let showsDays =
@@ -35,17 +38,19 @@ struct StoryChoice {
       || assessment.verdict == .recovered && !past.contains { $0.outage?.countsRequests == true }
     let unnamed = UnnamedLog(in: report)
     var namedLogs: Set<String> = []
-    for (index, event) in events.enumerated() {
-      let stated = event.outage == nil ? event.incident.sighting?.statedSize : nil
-      events[index].size = (stated ?? event.incident.extent).map(unnamed.named(inFact:))
-      events[index].period = Self.period(of: event, showsDays: showsDays)
-      events[index].missingLogs = Self.missingLogs(of: event).filter { name in
+    story.events = events.map { event in
+      var told = event
+      told.size = size(of: event).map(unnamed.named(inFact:))
+      told.period = Self.period(of: event, showsDays: showsDays)
+      told.missingLogs = Self.missingLogs(of: event).filter { name in
         namedLogs.insert(name).inserted
       }
-      if event.fault == nil { events[index].headline = unnamed.named(inFact: event.headline) }
-      events[index].explanation = Self.explanation(of: events[index])
+      let title = Self.title(of: event, since: timeline.occasion(of: event, among: events))
+      if event.fault == nil { told.headline = unnamed.named(inFact: title) }
+      return told
     }
-    return IncidentErrors.story(of: events, dividing: errors)
+    story.steps = timeline.steps(around: story)
+    return story
   }
 
   // MARK: Titles
@@ -63,7 +68,11 @@ struct StoryChoice {
       let lead = Self.leadOfError(in: incident),
       let error = event.lineText(width: Self.headlineErrorWidth)
     else { return event }
-    event.headline = "\(lead): \(error)"
+    // A line that an earlier report has kept may begin with the header of its logger.
+    let start = event.group.flatMap { group in
+      incident.outage == nil ? error.firstRange(of: group.error.text)?.lowerBound : nil
+    }
+    event.headline = "\(lead): \(error[(start ?? error.startIndex)...])"
     event.isLineInHeadline = !error.contains("…")
     return event
   }
@@ -71,8 +80,14 @@ struct StoryChoice {
   /// The words before the error; nil where the cause or the period says more than that error.
   private static func leadOfError(in incident: Incident) -> String? {
     if incident.cause.id == Incident.crashID { return incident.cause.text }
-    let isOwnFault = incident.outage == nil || incident.basis == .logged
-    guard generalCauses.contains(incident.cause.id), isOwnFault else { return nil }
+    // A server that its clients name says best itself what is wrong, unless it was being stopped.
+    let isNamed =
+      incident.basis == .named && incident.outage?.restarted.contains(incident.root) == false
+    let isOwnFault = incident.outage == nil || incident.basis == .logged || isNamed
+    let isGeneral =
+      generalCauses.contains(incident.cause.id)
+      || isNamed && incident.cause.id == incident.outage?.id
+    guard isGeneral, isOwnFault else { return nil }
     return incident.root + (incident.kind == .down ? " crashed" : " failed")
   }
 
@@ -108,20 +123,60 @@ struct StoryChoice {
     return Event(kind: .interruption, incident: incident, headline: headline)
   }
 
-  /// Names a change only if the error is about it, or a report blamed it.
-  private static func explanation(of event: Event) -> String {
-    var sentence = event.headline
-    // The title of a cause does not say which variable or file is meant, but a short exception does.
-    if event.incident.cause.isTitle, !event.isLineInHeadline, let group = event.group,
-      group.service == event.incident.root, group.error.type != nil,
-      group.error.text.count <= maxErrorAfterCause
-    {
-      sentence += " (\(group.error.text))"
+  /// The headline of a past incident with what came just before it, and the exception that it lacks.
+  private static func title(of event: Event, since occasion: String?) -> String {
+    guard event.kind == .past else { return event.headline }
+    var title = event.headline
+    let root = event.incident.root
+    if let occasion, title.hasPrefix(root + " ") || title.hasPrefix(root + ":") {
+      let rest = title.dropFirst(root.count).trimmingPrefix(/\sfailed(?=:)/)
+      title = "\(root), since \(occasion)\(rest.first == ":" ? "" : ",")\(rest)"
     }
-    guard let seen = event.incident.sighting, seen.fact == nil, let change = seen.change,
-      change.matchesError == true || seen.isChangeBlamed == true, !sentence.hasSuffix(change.place)
-    else { return sentence }
-    return "\(sentence), after a change to \(change.place)"
+    // The title of a cause does not say which variable or file is meant, but a short exception does.
+    guard event.incident.cause.isTitle, !event.isLineInHeadline,
+      let group = event.ownError ?? event.group,
+      group.service == root, group.error.type != nil, group.error.text.count <= maxErrorAfterCause
+    else { return title }
+    return "\(title) (\(group.error.text))"
+  }
+
+  // MARK: Sizes
+
+  private func size(of event: Event) -> [String] {
+    if event.outage == nil, let stated = event.incident.sighting?.statedSize { return stated }
+    if event.kind == .past, event.outage == nil, event.incident.kind == .failed,
+      let error = event.ownError, !error.isWarning, WorkSign.job.isIn(error.sample.text)
+    {
+      let attempts = Phrase.count(error.extent.count, "job attempt")
+      return ["\(error.isPartial ? "At least " : "")\(attempts) failed"]
+    }
+    var whole = event.incident
+    whole.outage = event.outage
+    var sentences = whole.extent
+    if event.kind == .past, let statuses = statuses(of: event) { sentences[0] += " (\(statuses))" }
+    return sentences
+  }
+
+  /// `61 × 500, 14 × 502`; nil unless the status of each failed request is known.
+  private func statuses(of event: Event) -> String? {
+    guard let own = event.incident.outage, own.failedRequests != nil, own.measure == .work,
+      let row = report.activity.rows.first(where: { row in row.service == own.front })
+    else { return nil }
+    var counts: [Int: Int] = [:]
+    for outage in [own] + event.deployments {
+      let within = row.failedResponses.filter { responses in
+        (responses.status < 500) == outage.isOfRefusals
+          && outage.overlaps(responses.requests.first.time, responses.requests.last.time, within: 0)
+      }
+      if let status = within.first?.status, within.allSatisfy({ $0.status == status }) {
+        counts[status, default: 0] += outage.failures.count
+      } else {
+        for responses in within { counts[responses.status, default: 0] += responses.requests.count }
+      }
+    }
+    guard counts.values.reduce(0, +) == event.outage?.failures.count else { return nil }
+    return counts.sorted { ($0.value, $1.key) > ($1.value, $0.key) }
+      .map { status, count in "\(Phrase.number(count)) × \(status)" }.joined(separator: ", ")
   }
 
   // MARK: Lines
@@ -131,7 +186,12 @@ struct StoryChoice {
     let line = own.map { evidence in DecisiveLine(service: event.incident.root, evidence: evidence)
     }
     event.line = line ?? event.outage?.line
-    event.group = event.line.flatMap(errors.group)
+    // A report and a pipe may have kept the same error in two logs.
+    event.group = event.line.flatMap { line in
+      let id = line.evidence.errorKey?.id
+      return errors.group(of: line)
+        ?? errors.first { entry in entry.service == line.service && id != nil && entry.id == id }
+    }
     if let text = event.outage?.line?.evidence.text, event.headline.hasSuffix(": " + text) {
       let error = DecidingWords.of(text, keywords: [], width: Self.headlineErrorWidth)
       event.headline = event.headline.dropLast(text.count) + error

@@ -24,7 +24,7 @@ package struct MarkdownRenderer: Sendable {
     page.listsAllFindings = false
     page.isTicket = true
     var document = page.document
-    document.add(briefing)
+    if isVerbose || !page.isReview { document.add(briefing) }
     return document.markdown(budget: budget)
   }
 }

@@ -6,10 +6,20 @@ import ReportModel
 /// The incidents of a ticket: in its title, on its first screen, and each with its errors.
 extension ReportPage {
   private static let maxOverviewRows = 12
-
+  private static let maxSteps = 20
+  private static let maxLinesAround = 6
   private static let quoteWidth = 400
 
-  private var past: [Story.Event] { story.incidents.filter { event in event.kind == .past } }
+  private var past: [Story.Event] { story.past }
+
+  /// The incidents that have a row, with their numbers among all, and the smaller ones.
+  private var ranked: (listed: [(offset: Int, element: Story.Event)], smaller: [Story.Event]) {
+    let all = story.incidents.enumerated().sorted { $0.element.gravity > $1.element.gravity }
+    return (
+      all.prefix(Self.maxOverviewRows).sorted { $0.offset < $1.offset },
+      all.dropFirst(Self.maxOverviewRows).map(\.element)
+    )
+  }
 
   /// The title of a ticket: the project, the date, what happened and its impact.
   func title(for headline: String) -> String {
@@ -56,28 +66,27 @@ extension ReportPage {
   var overview: [Block] {
     let older = Block.paragraphs(report.olderIncidentsNote ?? "", .faint)
     guard !past.isEmpty else { return older }
-    let gravest = story.incidents.enumerated().sorted { $0.element.gravity > $1.element.gravity }
-      .prefix(Self.maxOverviewRows)
-    let rows = gravest.sorted { $0.offset < $1.offset }.map { index, event -> [Inline] in
+    let (listed, smaller) = ranked
+    var rows = listed.map { index, event -> [Inline] in
       let period = Inline(
         event.period.isEmpty ? "not known" : event.period, link: "lines-\(index + 1)")
       let ending =
-        event.kind == .present
-        ? Inline("Not resolved", .bad)
-        : Inline(event.incident.ending ?? "Ended without a recorded restart or edit")
-      return [period, Inline(impact(of: event)), Inline(event.explanation), ending]
+        event.kind == .present ? Inline("Not resolved", .bad) : Inline(event.incident.ending ?? "")
+      return [period, Inline(impact(of: event)), Inline(event.headline), ending]
     }
+    if !smaller.isEmpty {
+      let sum = Phrase.count(smaller.count, "smaller incident") + Self.impact(of: smaller)
+      rows.append(["other times", Inline(sum), Inline(isWhole ? "see below" : "see --verbose"), ""])
+    }
+    let columns = ["period", "impact", "what failed", "how it ended"]
+      .dropLast(rows.allSatisfy { row in row[3].isEmpty } ? 1 : 0)
     let state =
       answer.verdict == .recovered && isTicket
       ? (["Nothing is broken now."] + assessment.caveats).joined(separator: " ") : ""
-    let omitted = story.incidents.count - rows.count
-    let more =
-      omitted > 0 ? "The list below also has \(Phrase.count(omitted, "smaller incident"))." : ""
-    return Block.paragraphs(state) + [
-      .table(columns: ["period", "impact", "cause", "resolution"], rows: rows)
-    ]
-      + Block.paragraphs(more, .faint) + Block.paragraphs(story.interruptionsNote ?? "", .faint)
-      + older
+    let table = Block.table(
+      columns: Array(columns), rows: rows.map { row in Array(row.prefix(columns.count)) })
+    return Block.paragraphs(state) + [table]
+      + Block.paragraphs(story.interruptionsNote ?? "", .faint) + older
   }
 
   /// The failed work; without that, the number of errors, or else the affected services.
@@ -93,33 +102,79 @@ extension ReportPage {
       ? "the stack" : Phrase.list(event.incident.services.sorted(), max: 4)
   }
 
-  /// The chart of all services, the incidents in the order of time, and then the interruptions.
+  var timeline: Section {
+    let steps = story.steps.suffix(isWhole ? .max : Self.maxSteps)
+    let days = Set(steps.map { step in Phrase.day(step.time) })
+    let rows = steps.map { step -> [Inline] in
+      let lines = (step.change?.rows ?? []).map { Inline(code: Wrapping.cut($0.text, width: 80)) }
+      let time = days.count > 1 ? Phrase.zonedClock(step.time) : Phrase.zonedTime(step.time)
+      return [
+        Inline(time), Inline([Inline(step.text), Inline(lines, separator: " ")], separator: ": "),
+      ]
+    }
+    let omitted = story.steps.count - steps.count
+    return Section(
+      "Deployments and edits", anchor: "timeline",
+      [.table(columns: ["time", "event"], rows: rows)]
+        + Block.paragraphs(omitted > 0 ? "--verbose lists \(omitted) earlier ones." : "", .faint))
+  }
+
+  /// The chart of all services, and the incidents in the order of time.
   var incidentSection: Section {
     var quoted = quotedLocations
-    var number = 0
-    let items = (story.incidents + story.interruptions).compactMap { event -> Item? in
-      var blocks = [Block.paragraph(Inline((event.size + event.details).joined(separator: ". ")))]
-      var link: String?
-      if event.kind != .interruption {
-        if event.kind == .past { blocks += evidence(of: event, quoted: &quoted) }
-        blocks += tables(of: event.errors)
-        number += 1
-        link = "lines-\(number)"
-        // The answer has all there is to say of a present fault without a period and errors.
-        if event.kind == .present, event.outage == nil, event.errors.isEmpty {
-          return nil
-        }
+    let events = isWhole ? Array(story.incidents.enumerated()) : ranked.listed
+    var items = events.compactMap { index, event -> Item? in
+      guard isWhole || event.kind == .present else { return errorItem(of: event) }
+      // The answer has all there is to say of a present fault without a period and errors.
+      if event.kind == .present, event.outage == nil, event.errors.isEmpty { return nil }
+      var item = item(of: event, link: "lines-\(index + 1)")
+      if event.kind == .past {
+        let cited = findings.groups(event.incident.cause.evidence)
+        item.blocks +=
+          quote(of: event) + [
+            .paragraph(Inline(code: event.incident.sighting?.place ?? "")),
+            .list(.bullets, cited.map { findings.citation($0, quoted: &quoted) }),
+          ]
       }
-      let title = Inline(
-        [
-          Inline(event.period, .strong, link: link),
-          Inline(event.fault.map(headline(of:)) ?? event.headline),
-        ], separator: "  ")
-      return Item(title, at: event.id.map { [Inline(id: $0)] } ?? [], blocks)
+      item.blocks += tables(of: event.errors)
+      return item
     }
+    // Beside a past incident, the timeline has the interruptions.
+    if past.isEmpty { items += story.interruptions.map { event in item(of: event, link: nil) } }
     let table = UnnamedLog(in: report).labelled(report.activity)
     let figure = ActivityFigure(table: table, events: story.periods, isWhole: true)
-    return Section("What happened", anchor: "story", [.figure(figure), .list(.bullets, items)])
+    return Section(
+      "What happened", anchor: "story",
+      (isReview && !isWhole ? [] : [.figure(figure)]) + [.list(.bullets, items)])
+  }
+
+  private func item(of event: Story.Event, link: String?) -> Item {
+    let title = [
+      Inline(event.period, .strong, link: link),
+      Inline(event.fault.map(headline(of:)) ?? event.headline),
+    ]
+    return Item(
+      Inline(title, separator: "  "), at: event.id.map { [Inline(id: $0)] } ?? [],
+      [.paragraph(Inline((event.size + event.details).joined(separator: ". ")))])
+  }
+
+  /// What the row of a past incident lacks: its error, and where and how often that was logged.
+  private func errorItem(of event: Story.Event) -> Item? {
+    let times = event.ownError.flatMap { error in
+      let count = Phrase.count(error.extent.count, "time")
+      return error.extent.count > 1 ? (error.isPartial ? " at least " : " ") + count : nil
+    }
+    let source = event.line.map { line in
+      "\(UnnamedLog(in: report).label(of: line.service)) logged this\(times ?? "")"
+    }
+    let text = (event.details + [source].compactMap(\.self)).joined(separator: ". ")
+    guard !text.isEmpty else { return nil }
+    let references = [
+      Inline(code: event.incident.sighting?.place ?? ""), Inline(id: event.id ?? ""),
+    ]
+    return Item(
+      Inline([Inline(event.period, .strong), Inline(text)], separator: "  "),
+      at: references.filter { reference in !reference.isEmpty }, quote(of: event))
   }
 
   /// The errors of an incident; after its first row, repetitions and warnings are folded.
@@ -149,33 +204,28 @@ extension ReportPage {
       return summary.work == nil && !limits.contains { key in key.matches(summary.errorKey) }
     }
     var result = around
-    result.before = around.before.reversed().prefix(while: belongsToError).reversed()
+    result.before = around.before.reversed().prefix { line in
+      belongsToError(line) && interpreter.summary(of: line.text).errorKey == nil
+    }.reversed()
     // The details of a background error follow it with the same timestamp.
     if let cut = around.before.dropLast(result.before.count).last?.text, cut.first?.isNumber == true
     {
       let stamp = cut.prefix { character in !character.isLetter || character == "T" }
       result.before.removeAll { line in line.text.hasPrefix(stamp) }
     }
-    result.after = Array(around.after.prefix(while: belongsToError))
+    let room = max(Self.maxLinesAround / 2, Self.maxLinesAround - result.before.count)
+    result.after = Array(around.after.prefix(room).prefix(while: belongsToError))
+    result.before = result.before.suffix(Self.maxLinesAround - result.after.count)
     return result
   }
 
-  /// The line of a past incident, and what an earlier report has kept of it.
-  private func evidence(of event: Story.Event, quoted: inout Set<String>) -> [Block] {
-    var blocks: [Block] = []
-    if var line = event.line?.evidence, let text = event.lineText(width: Self.quoteWidth) {
-      line.around = line.around.map(relatedLines)
-      let context = Block.details(
-        summary: "Surrounding log lines",
-        [.quote(line.around?.marked.map { logged in LogExcerpt.of(logged) } ?? text, of: line)])
-      let hasContext = line.around.take().map { around in !(around.before + around.after).isEmpty }
-      if !event.isLineInHeadline { blocks.append(.quote(text, of: line)) }
-      if hasContext == true { blocks.append(context) }
-    }
-    let sighting = event.incident.sighting
-    blocks += [.paragraph(Inline(code: sighting?.place ?? ""))] + (sighting?.change?.blocks ?? [])
-    let cited = event.line == nil || isWhole ? findings.groups(event.incident.cause.evidence) : []
-    return blocks + [.list(.bullets, cited.map { findings.citation($0, quoted: &quoted) })]
+  /// The error of a past incident, among the lines that an earlier report has kept with it.
+  private func quote(of event: Story.Event) -> [Block] {
+    guard var line = event.line?.evidence, let text = event.lineText(width: Self.quoteWidth)
+    else { return [] }
+    line.around = line.around.map(relatedLines)
+    if line.around?.before.isEmpty == true, line.around?.after.isEmpty == true { line.around = nil }
+    return [.quote(text, of: line)]
   }
 }
 

@@ -28,10 +28,31 @@ struct ReportPage {
     findings = FindingIndex(self.report)
   }
 
+  /// Whether it is a ticket about incidents that are all over.
+  var isReview: Bool { isTicket && answer.verdict == .recovered && !story.past.isEmpty }
+
   var document: Document {
+    let read = isWhole ? "" : "Read: \(LookedAt(report).sentence). `--verbose` lists all; "
+    return Document(
+      answers: answers(), sections: isReview ? reviewSections : sections,
+      footer: "\(read)\(report.redactionPhrase). \(report.provenance)")
+  }
+
+  /// Only the incidents and what is still to do are open; a short ticket has nothing else.
+  private var reviewSections: [Section] {
+    let open = ["check", "timeline", "story", "risks", "novelty"]
+    return sections.compactMap { section in
+      if section.rank == .essential || open.contains(section.anchor) { return section }
+      var folded = section
+      folded.rank = .folded
+      return isWhole ? folded : nil
+    }
+  }
+
+  private var sections: [Section] {
     var sections =
       fixes + [
-        nextCheck, incidentSection,
+        nextCheck, timeline, incidentSection,
         ErrorTable(of: report).section(
           of: story, isWhole: isWhole, isBroken: assessment.isBroken),
         services, readings,
@@ -48,10 +69,7 @@ struct ReportPage {
     if isWhole { sections.append(decisiveLines) }
     if isWhole || !isSettled { sections.append(findingList) }
     if isWhole { sections.append(inputs) }
-    let read = isWhole ? "" : "Read: \(LookedAt(report).sentence). `--verbose` lists all; "
-    return Document(
-      answers: answers(), sections: sections,
-      footer: "\(read)\(report.redactionPhrase). \(report.provenance)")
+    return sections
   }
 
   /// The locations of the lines that the answer shows.
@@ -145,7 +163,7 @@ struct ReportPage {
 
   // MARK: The state
 
-  /// Notes on the services in which a cause lies, although the failure shows in another.
+  /// Notes on the services in which a past incident began, or the cause of another's failure lies.
   private var causeNotes: [String: [String]] {
     var notes: [String: [String]] = [:]
     for cause in answer.faults.prefix(Self.maxFaults).compactMap(\.cause).distinct(by: \.incident) {
@@ -154,6 +172,10 @@ struct ReportPage {
       }
       let doubt = cause.confidence == .confirmed ? "" : "probably "
       notes[service, default: []].append("\(doubt)the cause of the failure of \(root) is here")
+    }
+    for (root, events) in Dictionary(grouping: story.past, by: \.incident.root) {
+      notes[root, default: []].append(
+        "\(Phrase.count(events.count, "earlier incident")) began here")
     }
     return notes
   }

@@ -13,7 +13,7 @@ struct TerminalStory {
 
   func writeOutages(on page: inout TerminalPage) {
     if let note = report.olderIncidentsNote { page.remark("earlier", .faint, note) }
-    let past = story.incidents.filter { event in event.kind == .past }
+    let past = story.past
     let events = past.isEmpty ? story.interruptions : past
     guard !events.isEmpty else { return }
     // The newest one is what the reader has just seen.

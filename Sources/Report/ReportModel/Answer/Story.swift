@@ -13,8 +13,8 @@ package struct Story: Sendable {
     /// `02:00:01 to 02:19:59`, or `lines 101 to 200`; empty if neither is known.
     package var period: String = ""
     package var headline: String
-    /// The headline with the exception or the change that it lacks, for the row of a ticket.
-    package var explanation: String = ""
+    /// The interruptions by the deployments that began and ended it; its period and size include them.
+    package var deployments: [Outage] = []
     /// The services whose logs begin after it and might explain it; a story names each once.
     package var missingLogs: [String] = []
     /// The block of the answer that tells a present incident.
@@ -30,13 +30,33 @@ package struct Story: Sendable {
     /// Whether the headline has its whole error.
     package var isLineInHeadline: Bool = false
 
-    package var first: Timestamp? { incident.since }
-    package var last: Timestamp? { incident.until }
-    package var outage: Outage? { incident.outage }
+    package var first: Timestamp? { deployments.isEmpty ? incident.since : outage?.first }
+    package var last: Timestamp? { deployments.isEmpty ? incident.until : outage?.last }
+
+    /// Its outage together with those of its deployments.
+    package var outage: Outage? {
+      guard var whole = incident.outage, !deployments.isEmpty else { return incident.outage }
+      for deployment in deployments {
+        whole.failures.add(deployment.failures)
+        if whole.failures.first.seconds(since: deployment.failures.first) ?? 0 > 0 {
+          whole.failures.first = deployment.failures.first
+        }
+      }
+      (whole.requests, whole.route) = (nil, nil)
+      return whole
+    }
+
     package var id: String? { kind == .past ? incident.cause.id : nil }
 
     package init(kind: Kind, incident: Incident, headline: String) {
       (self.kind, self.incident, self.headline) = (kind, incident, headline)
+    }
+
+    /// The error of its line, with the count and the values of its period.
+    package var ownError: ErrorList.Entry? {
+      errors.first { error in
+        error.id != nil && error.id == group?.id && error.service == group?.service
+      }
     }
 
     /// The slow routes, and what limits the knowledge of its cause.
@@ -88,12 +108,27 @@ package struct Story: Sendable {
     }
   }
 
-  package let events: [Event]
+  /// An edit, a deployment or a start.
+  package struct Step: Sendable {
+    package let time: Timestamp
+    package let text: String
+    package let change: RecentChange?
+
+    package init(at time: Timestamp, _ text: String, change: RecentChange? = nil) {
+      (self.time, self.text, self.change) = (time, text, change)
+    }
+  }
+
+  package var events: [Event]
+  /// What was done to the stack, in the order of time; empty without a past incident.
+  package var steps: [Step] = []
   /// The errors of no incident, and what is left of the others.
   package let background: [ErrorList.Entry]
 
   /// The events without the interruptions; links and anchors have their positions.
   package var incidents: [Event] { events.filter { event in event.kind != .interruption } }
+
+  package var past: [Event] { events.filter { event in event.kind == .past } }
 
   package var interruptions: [Event] { events.filter { event in event.kind == .interruption } }
 

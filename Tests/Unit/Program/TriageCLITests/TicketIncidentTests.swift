@@ -5,7 +5,7 @@ import Testing
 
 /// The ticket of an outage that is over, in a log that also has an everyday error.
 struct TicketIncidentTests {
-  private static func ticket(outage: Range<Int>) throws -> String {
+  private static func ticket(outage: Range<Int>, _ options: String...) throws -> String {
     var log = ""
     for second in 0..<600 {
       let time = String(format: "2026-03-01T10:%02d:%02d.000000000Z", second / 60, second % 60)
@@ -19,11 +19,12 @@ struct TicketIncidentTests {
     defer { withExtendedLifetime(folder) {} }
     try folder.write("compose.log", log)
     let terminal = Terminal(environment: [:], outputIsTerminal: false)
-    return AnalyzeCommand.run(arguments: [folder.path, "--format", "markdown"], terminal: terminal)
-      .output
+    let arguments = [folder.path, "--format", "markdown"] + options
+    return AnalyzeCommand.run(arguments: arguments, terminal: terminal).output
   }
 
   private static let afterOutage = Result { try ticket(outage: 200..<260) }
+  private static let verbose = Result { try ticket(outage: 200..<260, "--verbose") }
 
   @Test func theTitleNamesTheDateTheIncidentAndItsImpact() throws {
     let title = try Self.afterOutage.get().prefix { character in character != "\n" }
@@ -59,14 +60,23 @@ struct TicketIncidentTests {
     #expect(parts.map { part in part.contains("No space left on device") } == [false, true])
   }
 
+  @Test(arguments: ["card declined", "| service | state |", "bars: failures"])
+  func theRestOfARecoveredStackNeedsVerbose(words: String) throws {
+    #expect(try !Self.afterOutage.get().contains(words))
+    #expect(try Self.verbose.get().contains(words))
+  }
+
+  @Test func anUnknownEndingIsNotMentioned() throws {
+    #expect(try Self.afterOutage.get().contains("| period | impact | what failed |\n"))
+  }
+
   @Test func oneResponseOnManyRoutesIsOneRow() throws {
-    let rows = try Self.afterOutage.get().split(separator: "\n").filter { $0.contains("502 for") }
+    let rows = try Self.verbose.get().split(separator: "\n").filter { $0.contains("502 for") }
     #expect(rows.map { $0.hasPrefix("  | web | 60 |") } == [true], "\(rows)")
   }
 
   @Test func anEverydayErrorIsFoldedThoughItAlsoCameDuringTheOutage() throws {
-    let parts = try Self.afterOutage.get().components(
-      separatedBy: "outside the incidents</summary>")
+    let parts = try Self.verbose.get().components(separatedBy: "outside the incidents</summary>")
     #expect(parts.map { $0.contains("card declined") } == [false, true])
   }
 

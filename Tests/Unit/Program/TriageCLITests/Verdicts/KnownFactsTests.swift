@@ -56,7 +56,8 @@ struct KnownFactsTests {
     stack.add("api", created: 60, started: 60, restart: "always", restartingSince: 61)
     if wasRefused { for second in 30...35 { stack.log("db", at: second, Self.denied) } }
     stack.log("api", at: 61, "SyntaxError: expected ':'")
-    #expect(try stack.report("--format=markdown").contains("| 6 | 10:00:35") == wasRefused)
+    #expect(
+      try stack.report("--format=markdown", "--verbose").contains("| 6 | 10:00:35") == wasRefused)
   }
 
   @Test(arguments: [(700, "6 times, last at 10:11:40"), (1300, "11 times, last at 10:21:40")])

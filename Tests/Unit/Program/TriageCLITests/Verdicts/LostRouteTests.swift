@@ -29,7 +29,7 @@ struct LostRouteTests {
 
   @Test func itsPeriodAndItsCountRemainAfterTheRepair() throws {
     let log = log { second in room(second, isMissing: (60..<100).contains(second)) }
-    let ticket = try log.report("--format", "markdown")
+    let ticket = try log.report("--format", "markdown", "--verbose")
     #expect(ticket.contains("| 00:01:00 to 00:01:39 UTC | 40 requests failed"), "\(ticket)")
     #expect(ticket.contains("360 requests, 40 failed"), "\(ticket)")
   }
@@ -61,7 +61,7 @@ struct LostRouteTests {
   @Test func aLimitThatWasLiftedIsOneOutageWithItsCount() throws {
     let log = log(until: 240) { second in limited(second, until: 180) }
     #expect(try log.told() == ["front was failed"])
-    #expect(try log.report("--format", "markdown").contains("108 requests failed"))
+    #expect(try log.report("--format", "markdown").contains(/108 requests failed.*108 × 429/))
   }
 
   @Test func aLimitThatStopsOnlyAnAdditionalClientIsNoOutage() throws {

@@ -38,8 +38,8 @@ struct NeighboringOutageTests {
     #expect(try ToldIncidents(log.report("--json")).recovered.map(\.failedRequests) == counts)
   }
 
-  @Test(arguments: [(130, "Ended without"), (120, "started again")])
-  func onlyTheStartAtItsEndHasEndedAFault(start: Int, ending: String) throws {
+  @Test(arguments: [(130, false), (120, true)])
+  func onlyTheStartAtItsEndHasEndedAFault(start: Int, isEnding: Bool) throws {
     let (first, second) = (60..<120, 131..<160)
     var log = traffic { route, time in
       (route == "/cart" ? first : second).contains(time) ? 500 : 200
@@ -50,7 +50,7 @@ struct NeighboringOutageTests {
     let row = try log.report("--format", "markdown").split(separator: "\n").first { line in
       line.hasPrefix("| 00:01:00")
     }
-    #expect(row?.contains(ending) == true, "\(row ?? "")")
+    #expect(row?.contains("started again") == isEnding, "\(row ?? "")")
   }
 
   @Test(arguments: [([108], 0), ([101, 103, 105, 108], 1)])
