@@ -6,6 +6,7 @@ rules:
       - 'APPLICATION FAILED TO START'
       - match: 'Application run failed'
         role: pointer
+    also: [java/failure-described]
     source: 'the JDK and the named libraries'
     examples:
       match:
@@ -13,6 +14,21 @@ rules:
         - '2026-01-05 10:00:00.000 ERROR 1 --- [main] o.s.boot.SpringApplication : Application run failed'
       no-match:
         - '2026-01-05 10:00:00.000  INFO 1 --- [main] o.s.b.w.embedded.tomcat.TomcatWebServer : Initialized with port 8080'
+
+  # Spring describes only the failures that it knows; for the others, the exception has the step.
+  - id: java/failure-described
+    title: 'Spring has described why it failed to start'
+    severity: error
+    match:
+      - 'APPLICATION FAILED TO START'
+    check: Read the Description and Action below this line.
+    also: [java/application-failed]
+    source: 'the JDK and the named libraries'
+    examples:
+      match:
+        - 'APPLICATION FAILED TO START'
+      no-match:
+        - '2026-01-05 10:00:00.000 ERROR 1 --- [main] o.s.boot.SpringApplication : Application run failed'
 
   - id: java/class-missing
     title: 'A class that the program needs is missing'

@@ -13,6 +13,7 @@ evidence:
   - node/uncaught
   - node/unhandled-rejection
   - java/uncaught
+  - {finding: java/application-failed, counts: 0}
   - go/panic
   - dotnet/uncaught
   - container/exit-139
