@@ -73,7 +73,7 @@ extension Activity {
     part.errorGroups = ErrorGroups(groups)
     for var kind in kinds {
       kind.bursts = kind.bursts.part(before: time)
-      kind.latest = nil
+      if kind.latest?.place.time ?? time >= time { kind.latest = nil }
       if kind.bursts.count > 0 { part.lines.restore(kind) }
     }
     return part
