@@ -173,6 +173,20 @@ rules:
       no-match:
         - '[NOTICE]   (1) : New worker (8) forked'
 
+  # A new worker takes all servers to be up without saying so, and reports those that still fail.
+  - id: haproxy/reloading
+    title: 'HAProxy reloads its configuration'
+    severity: neutral
+    match:
+      - ': Reloading HAProxy'
+    ends: ['haproxy/check-wrong-answer', 'haproxy/check-refused', 'haproxy/check-timeout', 'haproxy/no-server']
+    source: 'a recording of 2.6'
+    examples:
+      match:
+        - '[NOTICE]   (1) : Reloading HAProxy'
+      no-match:
+        - '[NOTICE]   (1) : New worker (8) forked'
+
   - id: haproxy/request-without-server
     title: 'HAProxy answered 503 because no server was left'
     severity: neutral
