@@ -8,13 +8,16 @@ enum PhoneNumbers {
     "phone", "phones", "telefon", "telefono", "msisdn", "whatsapp", "sms to", "sms sent to",
   ]
   /// These are also parts of other words, or values, so they count only as the name of a field.
-  private static let fieldNames: Set<String> = ["tel", "mobile", "cell", "fax", "sms", "handy"]
+  private static let fieldNames: [StaticString] = ["tel", "mobile", "cell", "fax", "sms", "handy"]
   private static let labelEndings: [StaticString] = ["number", "nummer", "num", "no", "nr"]
   /// North American and British forms; `#` is any digit, and `N` one from 2 to 9.
   private static let nationalForms: [[UInt8]] = [
     "(N##) ###-####", "(N##)###-####", "N##-###-####", "1-N##-###-####", "0#### ######",
     "0## #### ####", "0### ### ####",
   ].map { form in Array(form.utf8) }
+  private static let dateForms: [[UInt8]] = ["####-##-##", "####/##/##", "##.##.####"].map {
+    form in Array(form.utf8)
+  }
 
   /// The number that begins at `start` with a digit, a plus sign or a bracket.
   static func span(in bytes: [UInt8], at start: Int) -> SecretSpan? {
@@ -50,9 +53,7 @@ enum PhoneNumbers {
   }
 
   private static func isDate(_ number: ArraySlice<UInt8>) -> Bool {
-    ["####-##-##", "####/##/##", "##.##.####"].contains { form in
-      fits(number.prefix(10), Array(form.utf8))
-    }
+    dateForms.contains { form in fits(number.prefix(10), form) }
   }
 
   /// Whether a bracket encloses the number, and is no part of it.
@@ -92,10 +93,10 @@ enum PhoneNumbers {
       byte.isOne(of: "_- ")
     }
     if bytes.has(oneOf: labels, before: end) { return true }
-    guard
+    guard bytes.has(oneOf: fieldNames, before: end),
       ending != nil || bytes[nameEnd..<start].contains(where: { byte in byte.isOne(of: ":=>.") })
     else { return false }
     let name = bytes[bytes.run(before: end, limit: 24, while: \.isLetter)..<end]
-    return SecretNames.words(of: name).last.map(fieldNames.contains) ?? false
+    return fieldNames.map(\.description).contains(SecretNames.words(of: name).last ?? "")
   }
 }

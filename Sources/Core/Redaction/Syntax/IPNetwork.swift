@@ -28,18 +28,28 @@ struct IPNetwork: Hashable, Sendable {
 
   /// A number with a leading zero is a part of a date, and of no address.
   private static func version4(_ text: ArraySlice<UInt8>) -> [UInt8]? {
-    let parts = text.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
-    let numbers = parts.compactMap { part in
-      part.count > 1 && part.first == UInt8(ascii: "0") ? nil : UInt8(part.lowercased)
+    var (octets, rest): ([UInt8], ArraySlice<UInt8>) = ([], text)
+    octets.reserveCapacity(4)
+    for _ in 0..<4 {
+      guard octets.isEmpty || rest.popFirst() == UInt8(ascii: ".") else { return nil }
+      let digits = rest.prefix(while: \.isDigit)
+      guard digits.count == 1 || digits.first != UInt8(ascii: "0"),
+        let octet = UInt8(String(decoding: digits, as: UTF8.self))
+      else { return nil }
+      octets.append(octet)
+      rest = rest[digits.endIndex...]
     }
-    return parts.count == 4 && numbers.count == 4 ? numbers : nil
+    return rest.isEmpty ? octets : nil
   }
 
   private static func version6(_ text: ArraySlice<UInt8>) -> [UInt8]? {
-    guard let gap = text.firstRange(of: "::".utf8) else {
-      return groups(text).flatMap { octets in octets.count == 16 ? octets : nil }
+    let colon = UInt8(ascii: ":")
+    let gap = text.indices.dropLast().first { index in
+      text[index] == colon && text[index + 1] == colon
     }
-    guard let front = groups(text[..<gap.lowerBound]), let back = groups(text[gap.upperBound...]),
+    // The time in each line of an access log has hexadecimal groups too, but only four.
+    guard let gap else { return text.count { byte in byte == colon } == 7 ? groups(text) : nil }
+    guard let front = groups(text[..<gap]), let back = groups(text[(gap + 2)...]),
       front.count + back.count < 16
     else { return nil }
     return front + Array(repeating: 0, count: 16 - front.count - back.count) + back

@@ -27,7 +27,8 @@ enum PublicAddress {
   }
 
   static func isPublic(_ address: IPNetwork, outside kept: [IPNetwork]) -> Bool {
-    ![local, kept].joined().contains { network in network.contains(address) }
+    let holdsAddress = { (network: IPNetwork) in network.contains(address) }
+    return !local.contains(where: holdsAddress) && !kept.contains(where: holdsAddress)
   }
 
   private static func addresses(in bytes: [UInt8]) -> [(Range<Int>, IPNetwork)] {
