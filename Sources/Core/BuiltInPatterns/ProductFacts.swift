@@ -10,8 +10,12 @@ package struct ProductFacts: Equatable, Sendable {
   /// `image-names`: the names under which any publisher's image is the product's server.
   package var imageNames: [String]
   package var data: [DataFolder]
+  private var repositoryAddress: String?
+
   /// `repository`: where its issues and releases are.
-  package var repository: SourceRepository?
+  package var repository: SourceRepository? {
+    repositoryAddress.flatMap(SourceRepository.init(address:))
+  }
 
   /// Reads the facts from a file, whose values `member` gives by key.
   package init(name: String, member: (String) -> YAMLNode?) {
@@ -20,6 +24,6 @@ package struct ProductFacts: Equatable, Sendable {
     images = (member("images")?.items ?? []).compactMap { $0.text?.lowercased() }
     imageNames = (member("image-names")?.items ?? []).compactMap { $0.text?.lowercased() }
     data = (member("data")?.items ?? []).compactMap(DataFolder.init)
-    repository = member("repository")?.text.flatMap(SourceRepository.init(address:))
+    repositoryAddress = member("repository")?.text
   }
 }

@@ -24,6 +24,30 @@ package struct PackedYAML: Sendable {
     }
   }
 
+  /// The value of a key, packed still.
+  package subscript(key: StaticString) -> PackedYAML? {
+    read { reader in
+      guard reader.kind() == .mapping else { return nil }
+      for _ in 0..<reader.number() {
+        let (name, value) = reader.entry()
+        if name.spells(key) { return part(value) }
+      }
+      return nil
+    }
+  }
+
+  /// The items of a sequence, packed still.
+  package var items: [PackedYAML] {
+    read { reader in
+      guard reader.kind() == .sequence else { return [] }
+      return (0..<reader.number()).map { _ in
+        let start = reader.position
+        reader.skipNode()
+        return part(start..<reader.position)
+      }
+    }
+  }
+
   /// Calls `body` with the bytes of a scalar; with none for a collection.
   package func withScalar<Result>(_ body: (UnsafeRawBufferPointer) -> Result) -> Result {
     read { reader in
@@ -35,6 +59,9 @@ package struct PackedYAML: Sendable {
 
   /// The tree; its nodes know their lines, but neither columns nor ranges.
   package var node: YAMLNode { read { $0.node() } }
+
+  /// The tree of a mapping without one of its keys.
+  package func node(without key: StaticString) -> YAMLNode { read { $0.node(without: key) } }
 
   private func part(_ inner: Range<Int>) -> PackedYAML {
     var part = self
@@ -101,7 +128,15 @@ private struct PackedReader {
     return (key, (position - size)..<position)
   }
 
-  mutating func node() -> YAMLNode {
+  mutating func skipNode() {
+    switch kind() {
+    case .sequence: for _ in 0..<number() { skipNode() }
+    case .mapping: for _ in 0..<number() { _ = entry() }
+    default: _ = bytes()
+    }
+  }
+
+  mutating func node(without omitted: StaticString? = nil) -> YAMLNode {
     let kind = PackedKind(rawValue: byte())
     let line = number()
     switch kind {
@@ -109,17 +144,29 @@ private struct PackedReader {
       let items = (0..<number()).map { _ in node() }
       return YAMLNode(.sequence(items), line: line)
     case .mapping:
-      let entries = (0..<number()).map { _ in
-        let key = YAMLNode(
-          .scalar(String(decoding: bytes(), as: UTF8.self), .plain), line: number())
-        _ = number()  // the size of the value
-        return YAMLNode.Entry(key: key, value: node())
+      let count = number()
+      var entries: [YAMLNode.Entry] = []
+      entries.reserveCapacity(count)
+      for _ in 0..<count {
+        let (name, keyLine, size) = (bytes(), number(), number())
+        if let omitted, name.spells(omitted) {
+          position += size
+          continue
+        }
+        let key = YAMLNode(.scalar(String(decoding: name, as: UTF8.self), .plain), line: keyLine)
+        entries.append(YAMLNode.Entry(key: key, value: node()))
       }
       return YAMLNode(.mapping(entries), line: line)
     default:
       let text = String(decoding: bytes(), as: UTF8.self)
       return YAMLNode(.scalar(text, kind == .plain ? .plain : .singleQuoted), line: line)
     }
+  }
+}
+
+extension UnsafeRawBufferPointer {
+  fileprivate func spells(_ key: StaticString) -> Bool {
+    count == key.utf8CodeUnitCount && key.withUTF8Buffer { bytes in elementsEqual(bytes) }
   }
 }
 

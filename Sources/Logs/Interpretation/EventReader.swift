@@ -7,7 +7,6 @@ package import Rules
 package struct EventReader: Sendable {
   private var links = WorkLinks()
   private var columns = StatusColumns()
-  private var kinds = KindCache()
   private var grouping = ErrorGrouping()
   /// Whether the last record was an error or a part of one, and whether that had a trace.
   private var lastError: (isOpen: Bool, hasTrace: Bool) = (false, false)
@@ -43,7 +42,8 @@ package struct EventReader: Sendable {
     let explanation = matcher.match(record, source: source, service: container)
     var event = LogEvent(
       record: record, source: source, explanation: explanation, isHarmless: matcher.isKnownHarmless)
-    let parts = WorkParts(record, matcher, &columns)
+    var notes = matcher.shapeNotes
+    let parts = WorkParts(record, matcher, &notes, &columns)
     if let parts {
       event.record.level = parts.level ?? record.level
       event.work = links.work(of: parts, in: record)
@@ -71,11 +71,12 @@ package struct EventReader: Sendable {
     Self.rateOtherWork(&event)
     (event.role, event.level) = (Self.statedRole(of: event, hasTrace: hasTrace), event.recordLevel)
     if event.hasFailureMark {
-      event.knownKind = LineKind.ofFailure(
-        record.message, reason: event.reasons.first, cache: &kinds)
+      let kind = LineKind.ofMessage(in: record, notes: &notes)
+      event.knownKind = LineKind.ofFailure(record.message, kind: kind, reason: event.reasons.first)
     } else if !event.isAccessLine {
-      event.knownKind = kinds.kind(of: record.message)
+      event.knownKind = LineKind.ofMessage(in: record, notes: &notes)
     }
+    matcher.shapeNotes = notes
     if !record.text.isEmpty {
       lastError.isOpen = event.role == .error || event.continuesError
       lastError.hasTrace = lastError.isOpen && record.text.firstIndex(of: 0x0A) != nil
@@ -89,6 +90,7 @@ package struct EventReader: Sendable {
   }
 
   /// Whether a record continues a debug line, or a text that a note has announced with a colon.
+  @inline(__always)
   private mutating func followQuotation(_ record: Record) -> Bool {
     let isContinued =
       record.level == nil && quotingLevel != nil && record.message.count == record.text.count
@@ -147,6 +149,7 @@ package struct EventReader: Sendable {
   }
 
   /// The role by what is quick to read; `LevelTable` has the last word on trouble.
+  @inline(__always)
   private static func statedRole(of event: LogEvent, hasTrace: Bool) -> LogEvent.Role {
     // A report counts errors as the log names them, even those that a rule calls harmless.
     if let level = event.record.level, level >= .warning {

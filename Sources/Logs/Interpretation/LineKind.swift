@@ -1,13 +1,12 @@
 import Basics
 package import LogStream
+import Rules
 
 /// The hashes that stay the same when a program logs a line again.
 ///
 /// Parts and good states store their values, so they must not change.
 package enum LineKind {
   static let maxBytes = 240
-  /// A UUID that begins within `maxBytes` is read to its end.
-  static let maxBytesRead = maxBytes + 37
   /// Letters and digits alternate at random in an id, and a lookup needs no branch between them.
   private static let isWordByte: [Bool] = (UInt8.min...UInt8.max).map(\.isAlphanumeric)
   private static let calendarWords: Set<[UInt8]> = Set(
@@ -48,11 +47,23 @@ package enum LineKind {
 
   package static func of(_ text: String) -> UInt64 { text.withByteText(of) }
 
+  /// The kind of a record's message, which is read once for each shape of record.
+  static func ofMessage(in record: Record, notes: inout ShapeNotes) -> UInt64 {
+    let (message, last) = (record.message, record.message.byte(maxBytes - 1))
+    // The letters of an id count where its digits are cut off.
+    let mayCutID = notes.hasIDs && (last.isHexDigit || last == UInt8(ascii: "-"))
+    guard !mayCutID, let range = record.text.range(of: message) else { return of(message) }
+    if let known = notes.kind, known.message == range { return known.value }
+    let kind = of(message)
+    notes.kind = (range, kind)
+    return kind
+  }
+
   /// The kind of a failure, which includes its reason and its last line without an indent.
   ///
   /// All of Python's traces begin alike, and a structured log has one message for many reasons.
-  static func ofFailure(_ message: ByteText, reason: String?, cache: inout KindCache) -> UInt64 {
-    var kind = cache.kind(of: message)
+  static func ofFailure(_ message: ByteText, kind ofMessage: UInt64, reason: String?) -> UInt64 {
+    var kind = ofMessage
     let last = (message.firstLine.count..<message.count).last { index in
       message.byte(index) == 0x0A && message.byte(index + 1) > 0x20
     }
@@ -62,7 +73,7 @@ package enum LineKind {
         kind = kind &* 31 &+ of(exception)
       }
     }
-    return reason?.withByteText { kind &* 31 &+ cache.kind(of: $0) } ?? kind
+    return reason.map { kind &* 31 &+ of($0) } ?? kind
   }
 
   /// The text from a traceback's exception on, if that lies before the offset `end`.

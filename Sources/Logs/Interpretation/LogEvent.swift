@@ -87,6 +87,7 @@ package struct LogEvent {
   package var hasFailureMark: Bool { if case .failure = mark { true } else { false } }
 
   /// Whether the record only reports a request, whatever words its path has.
+  @inline(__always)
   package var isAccessLine: Bool {
     // Calls to other servers fail and recover like any task, by their lines.
     if case .outgoing = work?.category, work?.outcome != .refused { return false }
@@ -97,6 +98,7 @@ package struct LogEvent {
   package var isAnsweredProbe: Bool { isAccessLine && work?.isAnsweredProbe == true }
 
   /// Whether the record has the level `debug` or `trace`, and reports no work, fault or readiness.
+  @inline(__always)
   package var isDebugLine: Bool {
     guard record.level ?? .info < .info, case nil = work else { return false }
     return role != .ready && level == .quiet

@@ -44,15 +44,16 @@ package struct RuleCheck: Sendable {
       let canHeadReport = signature.severity >= .warning || signature.meaning != nil
       return canHeadReport && !signature.hasAdvice && !explained.contains(signature.id)
     }
-    return open.filter { signature in !isAdvisedByOtherRules(signature, library.index) }.map {
+    let others = library.index.messageRules
+    return open.filter { signature in !isAdvised(signature, by: others) }.map {
       $0.problem("\($0.id) can head a report and has no advice; add a fix or a check")
     }.sorted()
   }
 
   /// Whether each of its templates is covered by a rule without an id that has advice.
-  private static func isAdvisedByOtherRules(_ signature: Rule, _ index: RuleIndex) -> Bool {
+  private static func isAdvised(_ signature: Rule, by others: [Rule]) -> Bool {
     signature.match.allSatisfy { template in
-      index.messageRules.contains { rule in
+      others.contains { rule in
         rule.hasAdvice && rule.file == signature.file
           && rule.match.contains { own in own.text == template.text }
       }

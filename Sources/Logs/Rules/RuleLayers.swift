@@ -39,7 +39,7 @@ struct RuleLayers {
         }
       }
       // Facts and rules with a role act through the finding and the cause of a class.
-      if folder.isOfProject, file.product != nil || !file.messageRules.isEmpty {
+      if folder.isOfProject, file.product != nil || !file.messages.isEmpty {
         projectIDs.formUnion(FailureClass.allCases.map { "failure/\($0.rawValue)" })
       }
     }

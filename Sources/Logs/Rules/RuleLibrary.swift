@@ -24,18 +24,17 @@ package struct RuleLibrary: Sendable {
   /// The library without any rule.
   package static let empty = RuleLibrary([])
 
-  package init(_ folders: [PatternFolder]) {
+  /// `maxShapes` replaces the number of shapes of lines that a matcher remembers; no result depends on it.
+  package init(_ folders: [PatternFolder], maxShapes: Int? = nil) {
     var layers = RuleLayers()
     for folder in folders { layers.add(folder) }
     let files = layers.files.valuesSortedByKey
     let ids = layers.signatures.keys.sorted()
     indexOfID = Dictionary(zip(ids, 0...)) { $1 }
-    var messageRules = layers.inherited
-    messageRules.reserveCapacity(files.reduce(messageRules.count) { $0 + $1.messageRules.count })
-    for file in files { messageRules += file.messageRules }
+    let messageRules = layers.inherited.map(MessageRule.init) + files.flatMap(\.messages)
     index = RuleIndex(
       signatures: ids.compactMap { layers.signatures[$0] }, messageRules: messageRules,
-      formats: layers.formats)
+      formats: layers.formats, maxShapes: maxShapes ?? ShapeCache.usualMaxShapes)
     catalog = ImageCatalog(files.compactMap(\.product))
     classTitles = Dictionary(files.compactMap(\.classTitle)) { $1 }
     causeFiles = layers.causes.valuesSortedByKey

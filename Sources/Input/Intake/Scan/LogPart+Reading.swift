@@ -127,6 +127,8 @@ extension LogPart {
   ) throws(LogStreamError) {
     let isCombined = name.isCombined
     let paths = files.map(\.path)
+    // The parts of thousands of logs are kept until they are merged.
+    defer { if isLast { matcher.forgetShapes() } }
     func receive(_ record: Record) {
       let path = paths[min(record.file, paths.count - 1)]
       // Below lines that were copied without their prefixes, only compose's form of a name counts.

@@ -14,16 +14,20 @@ struct CommonLogLine {
 
   private static let maxFrontLength = 400
 
-  init?(_ line: ByteText) {
+  /// The offsets of the text between the quotes that follow the time.
+  static func request(in line: ByteText) -> Range<Int>? {
     guard let bracket = line[0..<Self.maxFrontLength].firstIndex(of: "] \"") else { return nil }
     var close = bracket + 2
     repeat {
       guard let next = line.firstIndex(of: "\" ", from: close + 1) else { return nil }
       close = next
     } while line.byte(close - 1) == UInt8(ascii: "\\")
-    let (request, code) = (
-      line[(bracket + 3)..<close], line.dropping(close + 2).prefix(before: " ")
-    )
+    return (bracket + 3)..<close
+  }
+
+  init?(_ line: ByteText, request quoted: Range<Int>) {
+    let (bracket, close) = (quoted.lowerBound - 3, quoted.upperBound)
+    let (request, code) = (line[quoted], line.dropping(close + 2).prefix(before: " "))
     (status, rest) = (code.status, line.dropping(close + 2 + code.count))
     guard status != nil || code.equals("0") || code.equals("-") || code.equals("000") else {
       return nil

@@ -47,7 +47,10 @@ struct WorkParts {
   }
 
   /// Nil for a record without a request that no format may match, as most records are.
-  init?(_ record: Record, _ matcher: borrowing SignatureMatcher, _ columns: inout StatusColumns) {
+  init?(
+    _ record: Record, _ matcher: borrowing SignatureMatcher, _ notes: inout ShapeNotes,
+    _ columns: inout StatusColumns
+  ) {
     if record.text.hasPrefix("#"), let entry = SlowLogEntry(record.text) {
       (category, statement) = (.query, entry.statements)
       set(.duration, to: entry.queryTime, unit: 1)
@@ -56,14 +59,16 @@ struct WorkParts {
     }
     let formats = matcher.formats(for: record)
     let line = record.text.mainLine
-    if record.fields.isEmpty, let common = CommonLogLine(line) {
+    let layout = notes.request ?? RequestLayout(of: line)
+    notes.request = layout
+    if record.fields.isEmpty, let quoted = layout.quoted,
+      let common = CommonLogLine(line, request: quoted)
+    {
       read(common, of: line, &columns)
     } else {
-      // An error of nginx only quotes its request, whose end is in the access log.
-      let isQuoted =
-        record.level ?? .info >= .warning && line.contains(", server: ")
-        && line.contains(", request: \"")
-      let hasMethod = !isQuoted && line[0..<16_384].startOfMethod != nil
+      // An error of nginx only cites its request, whose end is in the access log.
+      let isCited = layout.citesRequest && record.level ?? .info >= .warning
+      let hasMethod = layout.hasMethod && !isCited
       guard hasMethod || !formats.isEmpty else { return nil }
       record.fields.forEachRaw { name, value in read(name, value, depth: 0, &columns) }
       let isJSON = !record.fields.isEmpty && line.hasPrefix("{")
@@ -174,5 +179,14 @@ struct WorkParts {
     guard let range = record.message.range(of: start), record.message.byte(range.upperBound) == 0x0A
     else { return start }
     return record.message.dropping(range.lowerBound)
+  }
+}
+
+extension RequestLayout {
+  fileprivate init(of line: ByteText) {
+    let hasMethod = line[0..<16_384].startOfMethod != nil
+    self.init(
+      quoted: CommonLogLine.request(in: line), hasMethod: hasMethod,
+      citesRequest: hasMethod && line.contains(", server: ") && line.contains(", request: \""))
   }
 }

@@ -23,6 +23,12 @@ extension Template {
   /// Whether it has a `{cause}`, so that its words only lead up to the reason.
   package var leavesReason: Bool { placeholders.contains { $0.name == "cause" } }
 
+  /// The literals of a loose template, without preparing its search; none if it has a mistake.
+  package static func looseLiterals(of text: String) -> [[UInt8]] {
+    var reader = TemplateReader(text, isFolding: true)
+    return (try? reader.read()) == nil ? [] : reader.literals
+  }
+
   /// The first match of a template that was made with `isLoose`.
   package func looseMatch(in text: FoldedText) -> LooseMatch? {
     let found = text.original.withUnsafeBytes { original in

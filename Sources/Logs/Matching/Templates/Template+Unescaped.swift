@@ -1,6 +1,6 @@
 extension Template {
   /// The longest part of a literal that JSON does not escape; empty where that is too short.
-  package func longestUnescapedPart(minLength: Int) -> [UInt8] {
+  package static func longestUnescapedPart(of literals: [[UInt8]], minLength: Int) -> [UInt8] {
     var longest: [UInt8] = []
     for literal in literals where literal.count > longest.count {
       var best = 0..<0

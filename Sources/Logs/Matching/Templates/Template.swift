@@ -56,7 +56,9 @@ package final class Template: Hashable, Sendable {
   }
 
   /// Its longest literal, the first of several: what a line must hold for it to match.
-  package var longestLiteral: [UInt8] {
+  package var longestLiteral: [UInt8] { Self.longest(of: literals) }
+
+  package static func longest(of literals: [[UInt8]]) -> [UInt8] {
     literals.indices.max { literals[$0].count < literals[$1].count }.map { literals[$0] } ?? []
   }
 

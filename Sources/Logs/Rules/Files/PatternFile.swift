@@ -10,6 +10,8 @@ package struct PatternFile: Sendable {
   private let source: Lazy<[UInt8]>
   /// The same text, parsed when the program was built.
   private var packed: PackedYAML?
+  /// The same for a file of the program itself, whose rules need no check.
+  private(set) var builtIn: PackedYAML?
 
   /// The maximum size of a file.
   static let maxBytes = 1 << 20
@@ -23,6 +25,7 @@ package struct PatternFile: Sendable {
 
   init(_ file: BuiltInPatterns.File) {
     (path, id, packed) = ("Patterns/\(file.id).yaml", file.id, file.document)
+    builtIn = file.document
     source = Lazy { file.bytes }
   }
 

@@ -9,7 +9,7 @@ package struct RuleFile: Sendable {
   let id: String
   /// The rules with an id, and those without.
   private(set) var signatures: [Rule] = []
-  private(set) var messageRules: [Rule] = []
+  private(set) var messages: [MessageRule] = []
   private(set) var fileErrors: [Rule] = []
   private(set) var formats: [LogFormat] = []
   private(set) var product: ProductFacts?
@@ -28,7 +28,11 @@ package struct RuleFile: Sendable {
     id = isWording ? "general/" + file.id.dropFirst("wording/".count) : file.id
     let root: YAMLNode
     do {
-      root = try file.root()
+      if let builtIn = file.builtIn {
+        root = builtIn.node(without: "rules")
+      } else {
+        root = try file.root()
+      }
     } catch {
       problems = [error]
       return
@@ -36,16 +40,19 @@ package struct RuleFile: Sendable {
     var reader = RuleReader(file)
     if !root.isMapping {
       reader.report(root.line, "expected keys and values, such as match, meaning and fix")
-    } else if root["rules"] != nil || root["formats"] != nil || isWording
+    } else if root["rules"] != nil || file.builtIn?["rules"] != nil || root["formats"] != nil
+      || isWording
       || id.hasPrefix("products/") && root["match"] == nil
     {
       readList(root, &reader, isWording: isWording)
     } else {
       reader.read(root, id: file.id)
     }
-    (signatures, messageRules, problems) = (reader.signatures, reader.messageRules, reader.problems)
+    (signatures, messages, problems) = (reader.signatures, reader.messages, reader.problems)
     fileErrors = reader.fileErrors
   }
+
+  var messageRules: [Rule] { messages.compactMap(\.rule) }
 
   package var rules: [Rule] { signatures + messageRules + fileErrors }
 
@@ -67,6 +74,7 @@ package struct RuleFile: Sendable {
       if list.items.isEmpty { reader.report(list.line, "rules: a list of rules") }
       reader.read(list: list.items)
     }
+    if let list = file.builtIn?["rules"] { reader.read(builtIn: list.items) }
     if let list = root["formats"] {
       if list.items.isEmpty { reader.report(list.line, "formats: a list of formats") }
       formats = list.items.compactMap { reader.format($0) }

@@ -12,7 +12,7 @@ struct RuleReader {
   /// The tool that reports all messages of the file.
   var reporter: Rule.Reporter?
   private(set) var signatures: [Rule] = []
-  private(set) var messageRules: [Rule] = []
+  private(set) var messages: [MessageRule] = []
   private(set) var fileErrors: [Rule] = []
   private(set) var problems: [PatternProblem] = []
 
@@ -29,9 +29,24 @@ struct RuleReader {
 
   /// Reads the items of `rules`.
   mutating func read(list: [YAMLNode]) {
-    // Rules are large, so a growing list would move much memory.
-    messageRules.reserveCapacity(list.count { $0["id"] == nil })
     for node in list { read(node, id: node["id"]?.text) }
+  }
+
+  /// Reads the `rules` of a built-in file, but leaves those for messages until they are needed.
+  mutating func read(builtIn list: [PackedYAML]) {
+    let unused = self
+    let readLater: @Sendable (YAMLNode) -> Rule? = { node in
+      var reader = unused
+      reader.read(node, id: nil)
+      return reader.messages.last?.rule
+    }
+    for item in list {
+      if item["id"] == nil, item["states"] == nil {
+        messages.append(MessageRule(item, read: readLater))
+      } else {
+        read(list: [item.node])
+      }
+    }
   }
 
   /// Reads a rule; with an id it is a signature.
@@ -80,7 +95,7 @@ struct RuleReader {
     switch rule.role {
     case .signature: signatures.append(rule)
     case .fileError: fileErrors.append(rule)
-    default: messageRules.append(rule)
+    default: messages.append(MessageRule(rule))
     }
   }
 

@@ -1,4 +1,5 @@
-import Findings
+import Basics
+import LogStream
 import Matching
 import Redaction
 
@@ -21,38 +22,29 @@ final class LiteralTable: Sendable {
     case secretCue
   }
 
-  /// Searches records.
+  /// Searches the shapes of records, so its literals have a zero for each digit.
   let scanner: LiteralScanner
   /// By the index of the literal in `scanner`.
   let targets: [Target]
-  /// Searches kept lines; its literals are those of `messages`.
-  private let messageScanner: LiteralScanner
-  /// The templates of the rules without an id.
-  private let messages: [(rule: Int, template: Template)]
+  /// For each literal, the range of its entries in `digits`.
+  private let digitRanges: [Range<Int>]
+  /// The digits that the literals really have, each with its offset in its literal.
+  private let digits: [(offset: Int, value: UInt8)]
+  /// The ids, and parts of ids, that literals name.
+  let namedIDs: [[UInt8]]
 
-  /// A shorter part of a message, such as `port `, stands in too many lines.
-  private static let minPhraseLength = 8
-
-  init(signatures: [CompiledSignature], messageRules: [Rule], formats: [LogFormat]) {
+  init(signatures: [CompiledSignature], messageRules: [MessageRule], formats: [LogFormat]) {
     var (literals, targets): ([[UInt8]], [Target]) = ([], [])
     func add(_ literal: [UInt8], _ target: Target) {
       literals.append(literal)
       targets.append(target)
     }
-    var messages: [(rule: Int, template: Template)] = []
-    var messageLiterals: [[UInt8]] = []
-    for index in messageRules.indices {
-      let mark = messageRules[index].neededMark
-      for template in messageRules[index].match {
-        let literal = template.longestUnescapedPart(minLength: Self.minPhraseLength)
-        messages.append((index, template))
-        messageLiterals.append(literal.isEmpty ? template.longestLiteral : literal)
-        if let mark, !literal.isEmpty, !Self.keywords(of: template, give: mark) {
-          add(literal, .phrase(mark, length: literal.count))
-        }
+    for rule in messageRules {
+      for literal in rule.literals {
+        guard let mark = literal.mark else { continue }
+        add(literal.bytes, .phrase(mark, length: literal.bytes.count))
       }
     }
-    messageScanner = LiteralScanner(messageLiterals)
     for (literal, mark) in Keywords.marked { add(literal, .keyword(mark, length: literal.count)) }
     for cue in LoggedSecrets.cues { add(cue, .secretCue) }
     for number in signatures.indices {
@@ -68,34 +60,27 @@ final class LiteralTable: Sendable {
     for (index, format) in formats.enumerated() {
       for (template, _) in format.match { add(template.longestLiteral, .format(index)) }
     }
-    scanner = LiteralScanner(literals, isFolding: true)
-    (self.targets, self.messages) = (targets, messages)
-  }
-
-  /// The templates of rules without an id that may match a line, in the order of the rules.
-  func messageCandidates(in text: FoldedText) -> [(rule: Int, template: Template)] {
-    var found = Set<Int>()
-    text.folded.withUnsafeBytes { bytes in
-      messageScanner.scan(bytes) { found.insert($0.literal) }
+    var (digits, digitRanges): ([(offset: Int, value: UInt8)], [Range<Int>]) = ([], [])
+    var namedIDs: Set<[UInt8]> = []
+    for (index, literal) in literals.enumerated() {
+      let start = digits.count
+      for offset in literal.indices where literal[offset].isDigit {
+        digits.append((offset, literal[offset]))
+        literals[index][offset] = literal[offset].zeroIfDigit
+      }
+      digitRanges.append(start..<digits.count)
+      if digits.count > start { namedIDs.formUnion(LineShape.namedIDs(in: literal)) }
     }
-    return found.sorted().map { messages[$0] }
+    scanner = LiteralScanner(literals, isFolding: true)
+    (self.digits, self.digitRanges, self.namedIDs) = (digits, digitRanges, Array(namedIDs))
+    self.targets = targets
   }
 
-  /// Whether the keywords in a template give its lines a mark already.
-  private static func keywords(of template: Template, give mark: Keywords.Mark) -> Bool {
-    template.literals.contains { $0.withUnsafeBytes(Keywords.mark) == mark }
-  }
-}
-
-extension Rule {
-  /// The mark by which its lines must be kept; nil where they only qualify other lines.
-  fileprivate var neededMark: Keywords.Mark? {
-    switch role {
-    case .givenUp: .failure
-    // `Listening on 127.0.0.1` is classified among the ready lines.
-    case .failure: failureClass == .listensElsewhere ? nil : .failure
-    case .ready: .ready
-    default: nil
+  /// Whether a text has the digits of a literal that was found in its shape.
+  @inline(__always)
+  func hasDigits(of hit: LiteralScanner.Hit, in text: ByteText) -> Bool {
+    digitRanges[hit.literal].allSatisfy { index in
+      text.byte(hit.offset &+ digits[index].offset) == digits[index].value
     }
   }
 }

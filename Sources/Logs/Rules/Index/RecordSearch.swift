@@ -1,9 +1,10 @@
 import LogStream
 import Matching
+import YAML
 
 /// The one search of a record: its hits name the signatures to try, and give the record its mark.
 ///
-/// One value serves all records of a matcher, so a search allocates nothing.
+/// One value serves all records of a matcher, so a search of a known shape allocates nothing.
 struct RecordSearch: Sendable {
   /// A keyword or a phrase in the record's text.
   private struct MarkedRange {
@@ -20,8 +21,19 @@ struct RecordSearch: Sendable {
   /// Decoded values count as if they stood behind the text.
   private var marks: [MarkedRange] = []
   private var messageRange = 0..<0
+  private var shapes: ShapeCache
+  private var slotOfRecord = 0
 
-  init(_ table: LiteralTable) { self.table = table }
+  init(_ index: RuleIndex) {
+    table = index.table.value
+    shapes = ShapeCache(maxShapes: index.maxShapes)
+  }
+
+  /// What is known of the shape of the last record.
+  var notes: ShapeNotes {
+    get { shapes[notesAt: slotOfRecord] }
+    set { shapes[notesAt: slotOfRecord] = newValue }
+  }
 
   /// Searches the text of a record, and those of its `texts` that had escapes to decode.
   mutating func search(_ record: Record, _ texts: SearchedTexts) {
@@ -29,12 +41,13 @@ struct RecordSearch: Sendable {
     if !marks.isEmpty { marks.removeAll(keepingCapacity: true) }
     if !formats.isEmpty { formats.removeAll(keepingCapacity: true) }
     secretCues = SecretCues()
-    scan(record.text, at: 0)
+    shapes.makeRoom()
+    slotOfRecord = scan(record.text, at: 0)
     var end = record.text.count
     messageRange = record.text.range(of: record.message) ?? end..<(end + record.message.count)
     texts.forEach { text in
       guard record.text.range(of: text) == nil else { return }
-      scan(text, at: end)
+      _ = scan(text, at: end)
       end += text.count
     }
     if formats.count > 1 { formats.sort() }
@@ -53,22 +66,25 @@ struct RecordSearch: Sendable {
     return marks.contains { $0.isKeyword && $0.mark == .failure && start.overlaps($0.range) }
   }
 
-  private mutating func scan(_ text: ByteText, at base: Int) {
+  /// Adds the hits of a text, and returns the slot of its shape.
+  private mutating func scan(_ text: ByteText, at base: Int) -> Int {
     let table = table
-    text.withBytes { bytes in
-      table.scanner.scan(bytes) { hit in
-        let start = base + hit.offset
-        switch table.targets[hit.literal] {
-        case .signature(let candidate): add(candidate)
-        case .format(let index): if !formats.contains(index) { formats.append(index) }
-        case .secretCue: if base == 0 { secretCues.add(wordAt: hit.offset, of: text) }
-        case .keyword(let mark, let length):
-          marks.append(MarkedRange(range: start..<(start + length), mark: mark, isKeyword: true))
-        case .phrase(let mark, let length):
-          marks.append(MarkedRange(range: start..<(start + length), mark: mark, isKeyword: false))
-        }
+    let slot = shapes.slot(of: text, in: table)
+    for index in shapes.hitIndices(at: slot) {
+      let hit = shapes.hits[index]
+      guard table.hasDigits(of: hit, in: text) else { continue }
+      let start = base + hit.offset
+      switch table.targets[hit.literal] {
+      case .signature(let candidate): add(candidate)
+      case .format(let index): if !formats.contains(index) { formats.append(index) }
+      case .secretCue: if base == 0 { secretCues.add(wordAt: hit.offset, of: text) }
+      case .keyword(let mark, let length):
+        marks.append(MarkedRange(range: start..<(start + length), mark: mark, isKeyword: true))
+      case .phrase(let mark, let length):
+        marks.append(MarkedRange(range: start..<(start + length), mark: mark, isKeyword: false))
       }
     }
+    return slot
   }
 
   private mutating func add(_ candidate: SignatureCandidate) {

@@ -22,7 +22,7 @@ extension RuleIndex {
   }
 
   private func candidates(_ record: Record) -> [SignatureCandidate] {
-    var search = RecordSearch(table.value)
+    var search = RecordSearch(self)
     search.search(record, SearchedTexts(record))
     return search.candidates
   }

@@ -19,10 +19,12 @@ package final class RuleIndex: Sendable {
 
   /// Sorted by id; a signature's number is its index here.
   private let signatures: [CompiledSignature]
-  /// The rules without an id.
-  package let messageRules: [Rule]
+  private let messages: [MessageRule]
+  private let messageTable: Lazy<MessageTable>
   /// Built for the first line, which commands such as `patterns list` never have.
   let table: Lazy<LiteralTable>
+  /// How many shapes of lines each matcher remembers.
+  let maxShapes: Int
 
   package let formats: [LogFormat]
   /// The indices of the formats without a template, which every structured record is compared with.
@@ -34,18 +36,26 @@ package final class RuleIndex: Sendable {
     formats: BuiltInPatterns.files.filter { $0.id.hasPrefix("formats/") }
       .flatMap { RuleFile(PatternFile($0)).formats })
 
-  init(signatures: [CompiledSignature], messageRules: [Rule], formats: [LogFormat]) {
+  init(
+    signatures: [CompiledSignature], messageRules: [MessageRule], formats: [LogFormat],
+    maxShapes: Int = ShapeCache.usualMaxShapes
+  ) {
+    self.maxShapes = maxShapes
     self.formats = formats
     formatsOfFields = formats.indices.filter { formats[$0].match.isEmpty }
     self.signatures = signatures
-    self.messageRules = messageRules
+    messages = messageRules
+    messageTable = Lazy { MessageTable(messageRules) }
     table = Lazy {
       LiteralTable(signatures: signatures, messageRules: messageRules, formats: formats)
     }
   }
 
-  /// Builds the search table now, instead of at the first line.
-  package func prepare() { _ = table.value }
+  /// Builds the search tables now, instead of at the first line.
+  package func prepare() { _ = (table.value, messageTable.value) }
+
+  /// The rules without an id; asking for them reads all.
+  package var messageRules: [Rule] { messages.compactMap(\.rule) }
 
   subscript(number: Int) -> CompiledSignature { signatures[number] }
 
@@ -56,11 +66,11 @@ package final class RuleIndex: Sendable {
 
   /// The templates of rules without an id that match a line, in the order of the rules.
   package func messageHits(in text: FoldedText) -> [MessageHit] {
-    table.value.messageCandidates(in: text).compactMap { rule, template in
-      guard let match = template.looseMatch(in: text), !messageRules[rule].excludes(text) else {
-        return nil
-      }
-      return MessageHit(rule: messageRules[rule], template: template, match: match)
+    messageTable.value.candidates(in: text).compactMap { number, index in
+      guard let rule = messages[number].rule, let template = rule.match.dropFirst(index).first,
+        let match = template.looseMatch(in: text), !rule.excludes(text)
+      else { return nil }
+      return MessageHit(rule: rule, template: template, match: match)
     }
   }
 

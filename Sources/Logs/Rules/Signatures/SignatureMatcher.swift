@@ -76,8 +76,9 @@ package struct SignatureMatcher: Sendable {
     let version = record.fields[Self.versionField].flatMap { $0.isEmpty ? nil : $0 }
     if let version { services[service].note(version, of: Self.weaviate) }
     let texts = SearchedTexts(record)
-    if search == nil { search = RecordSearch(index.table.value) }
+    if search == nil { search = RecordSearch(index) }
     search?.search(record, texts)
+    secretCues = search?.secretCues ?? SecretCues()
     var explanation = RecordExplanation.none
     if !matched.isEmpty { matched.removeAll(keepingCapacity: true) }
     (isTrouble, severity) = (false, nil)
@@ -96,8 +97,18 @@ package struct SignatureMatcher: Sendable {
 
   package var isFailureInMessage: Bool { search?.isFailureInMessage ?? false }
 
+  /// What is known of all records with the shape of the one that was matched last.
+  package var shapeNotes: ShapeNotes {
+    // A mutating getter takes the matcher by its address; any other copies it for each record.
+    mutating get { search?.notes ?? ShapeNotes() }
+    set { search?.notes = newValue }
+  }
+
+  /// Frees the memory of the shapes, after the last record.
+  package mutating func forgetShapes() { search = nil }
+
   /// The cues in the record that was matched last.
-  package var secretCues: SecretCues { search?.secretCues ?? SecretCues() }
+  package private(set) var secretCues: SecretCues = SecretCues()
 
   /// The indices of the formats that may match the record that was matched last.
   package func formats(for record: Record) -> [Int] {

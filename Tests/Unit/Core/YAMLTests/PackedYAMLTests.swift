@@ -18,6 +18,17 @@ struct PackedYAMLTests {
     #expect(node["list"]?.items.last?.line == 5)
   }
 
+  @Test func handsOutTheItemsOfAList() {
+    let items = PackedYAML(Self.packed)["list"]?.items ?? []
+    #expect(items.map { item in item.node.json() } == [#""z""#, #"{"title":"1"}"#])
+    #expect(PackedYAML(Self.packed)["lis"] == nil && PackedYAML(Self.packed).items.isEmpty)
+  }
+
+  @Test func leavesOutAKeyOnlyAtTheTop() {
+    let node = PackedYAML(Self.packed).node(without: "title")
+    #expect(node.json() == #"{"more":"y","list":["z",{"title":"1"}]}"#)
+  }
+
   @Test func handsOutMembersAndTexts() {
     let members = PackedYAML(Self.packed).members
     #expect(members.map(\.key) == ["title", "more", "list"])

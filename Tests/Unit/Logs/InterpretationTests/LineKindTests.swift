@@ -22,9 +22,8 @@ struct LineKindTests {
   }
 
   private static func kind(ofTraceEnding end: String) -> UInt64 {
-    var cache = KindCache()
-    return "Traceback\n  File \"a.py\", line 8, in run\n    ask()\n\(end)".withByteText { text in
-      LineKind.ofFailure(text, reason: nil, cache: &cache)
+    "Traceback\n  File \"a.py\", line 8, in run\n    ask()\n\(end)".withByteText { text in
+      LineKind.ofFailure(text, kind: LineKind.of(text), reason: nil)
     }
   }
 
