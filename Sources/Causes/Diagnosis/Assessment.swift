@@ -62,15 +62,6 @@ package struct Assessment: Equatable, Sendable {
 package enum Confidence: String, CaseIterable, Comparable, Sendable {
   case possible, likely, confirmed
 
-  /// The number that stands for it in the JSON; it is no measured frequency.
-  var probability: Double {
-    switch self {
-    case .possible: 0.4
-    case .likely: 0.75
-    case .confirmed: 0.95
-    }
-  }
-
   package static func < (left: Confidence, right: Confidence) -> Bool {
     allCases.firstIndex(of: left) ?? 0 < allCases.firstIndex(of: right) ?? 0
   }
@@ -82,8 +73,6 @@ package struct FoundCause: Equatable, Sendable {
   package struct Rival: Equatable, Sendable {
     package var id: String
     package var separatedBy: String
-
-    package var probability: Double { Confidence.possible.probability }
   }
 
   /// The cause's id (`weaviate/raft-not-joined`).
@@ -129,8 +118,6 @@ package struct FoundCause: Equatable, Sendable {
   /// Whether it is a state between the project's files and its containers, which facts show.
   package var isComposeState: Bool = false
   package var group: Cause.Group = .other
-
-  package var probability: Double { confidence.probability }
 
   /// Whether it is likely or confirmed.
   var isAccepted: Bool { confidence > .possible }

@@ -1,11 +1,5 @@
 /// Phrases and number formats that all renderers share.
 package enum Phrase {
-  /// `98 %`; never `100 %`, because evidence does not give that.
-  package static func percent(_ probability: Double) -> String {
-    guard probability.isFinite else { return "?" }
-    return "\(Int((min(0.99, max(0, probability)) * 100).rounded())) %"
-  }
-
   /// The names joined as in a sentence.
   package static func list(_ names: [String]) -> String {
     guard let last = names.last, names.count > 1 else { return names.first ?? "" }

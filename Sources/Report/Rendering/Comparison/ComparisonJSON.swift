@@ -45,9 +45,7 @@ package struct ComparisonJSON: Sendable {
 
   private func rating(_ cause: FoundCause?) -> JSONOutput {
     guard let cause else { return .null }
-    return .members([
-      "confidence": .string(cause.confidence.rawValue), "probability": .number(cause.probability),
-    ])
+    return .members(["confidence": .string(cause.confidence.rawValue)])
   }
 
   private func observation(_ change: ReportComparison.Observation) -> JSONOutput {

@@ -103,9 +103,7 @@ package struct ComparisonPage {
     }
   }
 
-  private static func rating(_ cause: FoundCause) -> String {
-    "\(cause.confidence.rawValue), \(Phrase.percent(cause.probability))"
-  }
+  private static func rating(_ cause: FoundCause) -> String { cause.confidence.rawValue }
 
   private static func difference(_ old: FindingGroup, _ new: FindingGroup) -> String {
     var parts: [String] = []

@@ -6,7 +6,7 @@ package import ReportModel
 
 /// Writes the report for programs: one object, schema `logtriage.report/1`.
 ///
-/// Keys are stable: they are only ever added. The same report gives the same bytes.
+/// The same report gives the same bytes.
 package struct JSONRenderer: Sendable {
   /// The JSON Schema of the report: the text of `report.schema.json`.
   package static var jsonSchema: String {
@@ -94,7 +94,6 @@ extension JSONRenderer {
     .members([
       "id": .string(cause.id),
       "confidence": .string(cause.confidence.rawValue),
-      "probability": .number(cause.probability.isFinite ? min(1, max(0, cause.probability)) : 0),
       "title": .string(cause.title),
       "explanation": .string(
         ([cause.explanation] + cause.facts).filter { !$0.isEmpty }.joined(separator: " ")),
@@ -113,12 +112,7 @@ extension JSONRenderer {
       "leadsTo": .strings(cause.leadsTo),
       "rivals": .array(
         cause.rivals.map {
-          .members([
-            "id": .string($0.id), "separatedBy": .string($0.separatedBy),
-            "probability": .number(
-              $0.probability.isFinite ? (min(1, max(0, $0.probability)) * 1000).rounded() / 1000 : 0
-            ),
-          ])
+          .members(["id": .string($0.id), "separatedBy": .string($0.separatedBy)])
         }),
     ])
   }

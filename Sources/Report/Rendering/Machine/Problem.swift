@@ -45,10 +45,8 @@ extension TriageReport {
         level: cause.confidence == .confirmed
           ? .error : cause.confidence == .likely ? .warning : .note,
         subjects: cause.subjects, evidence: cause.supporting.compactMap { byID[$0] },
-        properties: [
-          "confidence": .string(cause.confidence.rawValue),
-          "probability": .number(cause.probability),
-        ], places: located.first { $0.service == cause.incident ?? cause.service }?.places ?? [])
+        properties: ["confidence": .string(cause.confidence.rawValue)],
+        places: located.first { $0.service == cause.incident ?? cause.service }?.places ?? [])
     }
     let unexplained = located.filter { line in !causes.contains { $0.places == line.places } }.map {
       Problem(

@@ -39,7 +39,6 @@ package struct WatchDiagnosis: Equatable, Sendable {
   package struct Cause: Equatable, Sendable {
     package var id: String
     package var confidence: Confidence
-    var probability: Double
     package var title: String
   }
 
@@ -68,9 +67,7 @@ package struct WatchDiagnosis: Equatable, Sendable {
     isFault = assessment.isBroken
     summary = safe(assessment.summary)
     causes = assessment.causes.filter { $0.confidence > .possible }.prefix(3).map { cause in
-      Cause(
-        id: cause.id, confidence: cause.confidence, probability: cause.probability,
-        title: safe(cause.title))
+      Cause(id: cause.id, confidence: cause.confidence, title: safe(cause.title))
     }
     self.failureSummaries = failureSummaries.map(safe).filter { [summary] in !summary.contains($0) }
     remedies = assessment.remedies.prefix(2).map { remedy in

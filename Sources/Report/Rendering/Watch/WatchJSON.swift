@@ -24,7 +24,7 @@ package enum WatchJSON {
         diagnosis.causes.map {
           .members([
             "id": .string($0.id), "confidence": .string($0.confidence.rawValue),
-            "probability": .number($0.probability), "title": .string($0.title),
+            "title": .string($0.title),
           ])
         }),
       "services": .strings(diagnosis.failureSummaries), "remedies": .strings(diagnosis.remedies),

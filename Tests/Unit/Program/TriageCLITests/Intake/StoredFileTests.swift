@@ -96,7 +96,7 @@ struct StoredFileTests {
     }
   }
 
-  @Test func reportsHaveEveryFieldThatTheyHad() throws {
+  @Test func reportsHaveEveryFieldThatTheyHadExceptTheProbability() throws {
     let earlier = try Data(contentsOf: Self.stored.appending(path: "orders.report.json"))
     let outcome = AnalyzeCommand.run(
       arguments: [Self.path("orders.tar.gz"), "--format", "json"])
@@ -106,7 +106,7 @@ struct StoredFileTests {
       !present.contains(field.replacing("[0]", with: ""))
         && !present.contains { $0.hasSuffix("[0]") && field.hasPrefix($0.dropLast(2)) }
     }
-    #expect(lost.sorted() == [])
+    #expect(lost.sorted() == ["/causes[]/probability"])
     #expect(present.contains("/remedies[]/steps[]/command"))
   }
 
