@@ -27,6 +27,13 @@
   words: [[gateway], [bad, timeout, time]]
 - is: upstreamError
   words: [[httperror, httpstatuserror, upstream], [server, answered, returned, responded]]
+# A running server reads its configuration again, and then logs its ready line anew.
+- is: configurationReload
+  words: [[reloading], [haproxy, configuration, config]]
+- is: configurationReload
+  words: [[reconfiguring]]
+- is: configurationReload
+  words: [[graceful], [restart], [received, doing]]
 - is: stop
   words: [[shutdown, shutting, sigterm, sigquit, exiting, stopping]]
 - is: stopRequest

@@ -53,11 +53,12 @@ extension ObservedStack {
     }
   }
 
-  /// The other failing services whose first error is the same message.
+  /// The other failing services whose first error is the same one, about the same objects.
   func services(sharing line: DecisiveLine) -> [String] {
-    decisive.values.filter { other in
+    let identity = line.identity
+    return decisive.values.filter { other in
       other.service != line.service && failing.contains(other.service)
-        && other.evidence.text == line.evidence.text
+        && other.objects == line.objects && other.identity == identity
     }.map(\.service).sorted()
   }
 }

@@ -8,8 +8,8 @@ extension [ErrorList.Entry] {
 
   /// The error group to which a line belongs.
   ///
-  /// A signature's sample, and a line that an earlier release stored, have no key. They are found by
-  /// their position, or by the whole text of the error.
+  /// A line without a key, such as a signature's sample, is found by its position, or by the
+  /// identity of its message.
   package func group(of line: Evidence) -> ErrorList.Entry? {
     guard let number = line.line else { return nil }
     let own = filter { entry in entry.id != nil && entry.sample.source == line.source }
@@ -18,11 +18,12 @@ extension [ErrorList.Entry] {
       !entry.isOnlyRemembered
         && [entry.sample.line, entry.extent.first.line, entry.extent.last.line].contains(number)
     }
-    return atLine ?? own.first { entry in entry.has(line) }
-      ?? own.last { entry in
-        entry.extent.first.line <= number && line.text.contains(entry.error.text)
-          && (entry.error.type != nil || ErrorWords(entry.error.text).isSentence)
-      }
+    if let known = atLine ?? own.first(where: { entry in entry.has(line) }) { return known }
+    let identity = ErrorIdentity(message: line.text)
+    return own.last { entry in
+      entry.extent.first.line <= number && identity.includes(entry.identity)
+        && (entry.error.type != nil || entry.identity.isSentence)
+    }
   }
 }
 

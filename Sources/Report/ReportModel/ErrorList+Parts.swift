@@ -24,12 +24,9 @@ extension ErrorList.Entry {
 
   /// Whether it is an outer exception of another error, or a line that repeats its message.
   private func givesReason(of other: Self) -> Bool {
-    let words = ErrorWords(error.text)
     // A client and its server word one failure differently, but log it at the same moments.
     let isAnswer = service != other.service && isSimultaneous(with: other)
-    return ([other.error.text, other.error.message] + other.error.outer).contains { message in
-      words.sharesReason(with: ErrorWords(message), atSameMoments: isAnswer)
-    }
+    return identity.sharesReason(with: other.identity, atSameMoments: isAnswer)
   }
 
   /// Whether it is a plain line that stands next to the first and the last line of another error.
@@ -67,7 +64,7 @@ extension ErrorList.Entry {
   package var isFragment: Bool {
     if code == nil, ["error", "error:"].contains(error.text.lowercased()) { return true }
     guard isPlainLine, let last = error.message.last else { return false }
-    return last == ":" || ",]})".contains(last) && !ErrorWords(error.message).isSentence
+    return last == ":" || ",]})".contains(last) && !identity.isSentence
   }
 
   /// Whether it only says that the program ends: `[Server] Aborting`.

@@ -19,6 +19,8 @@ package struct ErrorList: Equatable, Sendable {
     /// The keys of its records; a logger's line before a trace has one of its own.
     package var keys: [ErrorGroup.Key] = []
     package var error: LoggedError
+    /// Tells whether another entry is the same error; redaction and shortening leave it as it is.
+    package var identity: ErrorIdentity
     /// The line that states its first error.
     package var sample: Evidence
     /// The first error of each of its series.
@@ -51,6 +53,7 @@ package struct ErrorList: Equatable, Sendable {
 
     package init(_ service: String, _ error: LoggedError, sample: Evidence, extent: Burst) {
       (self.service, self.error, self.sample, self.extent) = (service, error, sample, extent)
+      identity = ErrorIdentity(error)
     }
 
     /// The entry as it was in one of its periods: with that count, and a line and the values of that time.

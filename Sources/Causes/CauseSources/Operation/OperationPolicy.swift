@@ -47,8 +47,4 @@ enum OperationPolicy {
   /// The lines of work that must precede the first crash at an item, and how far back they may lie.
   static let minItemsBeforeCrash = 3
   static let linesBeforeCrash = 200
-  /// The shortest text that identifies an error, and the length of its end that is compared.
-  ///
-  /// Its start has a time or a process id, which differ from run to run.
-  static let errorLength = (min: 9, compared: 40)
 }

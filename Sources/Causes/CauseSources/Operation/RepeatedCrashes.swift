@@ -95,18 +95,14 @@ struct RepeatedCrashes {
     return candidate
   }
 
-  private static func isSameError(_ line: String, as error: String) -> Bool {
-    let length = OperationPolicy.errorLength
-    return line.count >= length.min && error.contains(line.suffix(length.compared))
-  }
-
   /// A bug or a wrong setting shows from the start of a run; a bad item first ends a working one.
   private var sameInput: Candidate? {
     guard has("container/crashes"), container.restartCount >= OperationPolicy.minRepeats,
       let decisive = stack.decisive[name],
       [nil, .programBug].contains(decisive.failureClass) || stack.trace(of: decisive) != nil,
       decisive.failureClass?.isAboutPeer != true,
-      let error = lines.last(where: { Self.isSameError($0.text, as: decisive.evidence.text) })
+      case let identity = decisive.identity,
+      let error = lines.last(where: { ErrorIdentity(message: $0.text).includes(identity) })
     else { return nil }
     let crashes = lines.indices.filter { lines[$0].kind == error.kind }
     guard crashes.count > OperationPolicy.minRepeats else { return nil }

@@ -65,7 +65,7 @@ extension Fault {
     // Without a place in the code, only the message around the error says what was tried.
     if code == nil, quotes.count == 1, group?.work.isEmpty ?? true, let outer = error.outer.last,
       Self.saysWhatFailed(outer),
-      !ErrorWords(outer).sharesReason(with: ErrorWords(error.message))
+      !ErrorIdentity(message: outer).sharesReason(with: ErrorIdentity(message: error.message))
     {
       facts.insert("Logged with: " + DecidingWords.of(outer, keywords: [], width: 160), at: 0)
     }

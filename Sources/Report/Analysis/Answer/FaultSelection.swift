@@ -121,10 +121,10 @@ struct FaultSelection {
         seen.insert($0.evidence.location + $0.evidence.text).inserted
       }
       // The reason of a service that cannot start ends with the engine's message.
-      let shown = ([fault.headline] + fault.facts).map(ErrorWords.init)
+      let shown = ([fault.headline] + fault.facts).map(ErrorIdentity.init(message:))
       fault.quotes.removeAll { quote in
-        let words = ErrorWords(quote.evidence.text)
-        return quote.evidence.line == nil && shown.contains { words.sharesReason(with: $0) }
+        let identity = ErrorIdentity(message: quote.evidence.text)
+        return quote.evidence.line == nil && shown.contains { identity.sharesReason(with: $0) }
       }
       fault.excerpts = fault.excerpts.filter {
         seen.insert("\($0.file) \($0.lines.map { "\($0.number) \($0.note)" })").inserted

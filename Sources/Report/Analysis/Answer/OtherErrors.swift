@@ -26,7 +26,8 @@ struct OtherErrors {
       // A proxy and its server both log each failed request.
       let isRepeated = known.contains { other in
         entry.isPart(of: other)
-          || entry.error == other.error && entry.extent.count == other.extent.count
+          || entry.responseStatus == other.responseStatus && entry.identity == other.identity
+            && entry.extent.count == other.extent.count
       }
       if !isRepeated, !isTold(entry) { chosen.append(entry) }
       known.append(entry)
@@ -74,14 +75,13 @@ struct OtherErrors {
       || assessment.interruptions.contains { $0.outage?.overlaps(time, time, within: 1) == true }
   }
 
-  /// Whether a quote has its text, or the size of an incident counts these failed responses.
+  /// Whether a note or a quote passes it on, or the size of an incident counts these failed responses.
   private func isTold(_ entry: ErrorList.Entry) -> Bool {
     let notes = faults.isEmpty ? report.assessment.services.flatMap(\.notes) : []
     let quotes = faults.flatMap(\.quotes)
     let texts = notes + quotes.map(\.evidence.text) + quotes.compactMap(\.details)
-    let words = ErrorWords(entry.error.text)
-    let isQuoted = texts.contains { text in
-      text.hasSuffix(entry.error.text) || words.contains(ErrorWords(text))
+    let isQuoted = texts.map(ErrorIdentity.init(message:)).contains { shown in
+      shown.includes(entry.identity) || entry.identity.passesOn(shown)
     }
     if isQuoted { return true }
     guard entry.responseStatus != nil else { return false }

@@ -27,11 +27,10 @@ struct BriefedError {
   {
     let assessment = report.assessment
     func error(_ service: String, _ quote: Evidence?) -> BriefedError {
-      let group = report.errors.entries.first { entry in
-        entry.service == service
-          && (entry.sample.location == quote?.location
-            || quote?.text.contains(entry.error.text) == true)
-      }
+      let own = report.errors.entries.filter { entry in entry.service == service }
+      let group =
+        own.first { entry in entry.sample.location == quote?.location }
+        ?? quote.flatMap(own.group(of:))
       return BriefedError(service: service, quote: quote, group: group, build: nil)
     }
     let failedBuilds = [build].compactMap(\.self).map { build in

@@ -145,6 +145,7 @@ struct ErrorListing {
       wrappers.formUnion(own)
       for wrapper in own.map({ other in groups[other] }) {
         joined[index].error.outer.append(wrapper.error.text)
+        joined[index].identity.add(wrapper: wrapper.identity)
         joined[index].keys += wrapper.keys
         joined[index].isWarning = joined[index].isWarning && wrapper.isWarning
         if wrapper.status == .current { joined[index].status = .current }
@@ -156,7 +157,9 @@ struct ErrorListing {
       let note = notes.first { kind in kind.bursts.kept.first?.first.record == before
       }
       if own.isEmpty, let note {
-        joined[index].error.outer.append(Evidence(source: "", text: note.text).text)
+        let text = Evidence(source: "", text: note.text).text
+        joined[index].error.outer.append(text)
+        joined[index].identity.add(wrapper: ErrorIdentity(message: text))
       }
     }
     return joined.indices.filter { index in !wrappers.contains(index) }.map { index in joined[index]
@@ -171,7 +174,7 @@ struct ErrorListing {
     ]
     return leads == [1, 1]
       || leads.allSatisfy { lead in abs(lead) <= maxRecordsToWrapper }
-        && ErrorWords(line.error.text).contains(ErrorWords(exception.error.message))
+        && line.identity.passesOn(exception.identity)
   }
 
   private static func isOnlyAround(_ starts: [Timestamp], _ group: ErrorGroup) -> Bool {

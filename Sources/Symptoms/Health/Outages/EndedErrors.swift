@@ -7,9 +7,6 @@ struct EndedErrors {
   /// All services, with the logs of their deleted containers.
   let stack: [ServiceTimeline]
 
-  /// A shorter message may appear in another one by chance.
-  private static let minSharedLength = 20
-
   var series: [Burst] {
     let hasRecovered = health.status.state == .recovered && health.pastTrouble?.kind == .failed
     let past = hasRecovered ? errors { status in status == .past } : []
@@ -38,20 +35,19 @@ struct EndedErrors {
   ///
   /// A repair deletes the client's log, so the server's log has the exact period and count.
   private func isRepeatedByClient(_ symptom: Symptom, during burst: Burst) -> Bool {
-    guard burst.canStandAlone, let end = burst.last.time,
-      let message = symptom.group?.error.message, message.count >= Self.minSharedLength
+    guard burst.canStandAlone, let end = burst.last.time, let error = symptom.group?.error
     else { return false }
+    let identity = ErrorIdentity(error)
     return stack.prefix(OutagePolicy.maxServices).contains { client in
       guard client.name != service.name,
         client.lastSuccessOrResult?.time?.seconds(since: end) ?? 0 > OutagePolicy.lag
       else { return false }
       return client.activity.errors.all.contains { group in
-        let line = client.errorKinds.first { kind in group.key.matches(kind.first.errorKey) }
-        guard let text = line.map({ kind in kind.text + group.error.message }) else { return false }
-        return group.bursts.kept.contains { own in
-          abs(own.first.seconds(since: burst.first) ?? .infinity) <= HealthPolicy.sameEvent
-            && own.first.record > HealthPolicy.longSeries
-        } && text.filter(\.isLetter).contains(message.filter(\.isLetter))
+        !group.key.isWarning
+          && group.bursts.kept.contains { own in
+            abs(own.first.seconds(since: burst.first) ?? .infinity) <= HealthPolicy.sameEvent
+              && own.first.record > HealthPolicy.longSeries
+          } && ErrorIdentity(group.error).passesOn(identity)
       }
     }
   }

@@ -13,6 +13,8 @@ struct OutageOnset {
 
     var name: String { service.name }
 
+    var identity: ErrorIdentity { ErrorIdentity(message: evidence.text) }
+
     var decisive: DecisiveLine {
       DecisiveLine(service: name, evidence: evidence, failureClass: symptom.failureClass)
     }
@@ -287,6 +289,16 @@ extension ServiceTimeline {
     return readyLines + recorded.map { Burst(first: $0, last: $0, count: 1) }
   }
 
+  /// Whether a ready line follows a reload of its configuration, and no start of its container.
+  package func isReload(at start: Timestamp) -> Bool {
+    func isJustBefore(_ time: Timestamp?) -> Bool {
+      time.map { time in (0...OutagePolicy.lag).contains(start.seconds(since: time)) } ?? false
+    }
+    let lines = activity.kinds.filter { kind in WorkSign.configurationReload.isIn(kind.text) }
+    return lines.flatMap(\.bursts.kept).contains { burst in isJustBefore(burst.last.time) }
+      && !([container?.started] + allRuns.map(\.start)).contains(where: isJustBefore)
+  }
+
   /// The times of the lines about its own stops.
   var loggedStops: [Timestamp] {
     let kinds = activity.kinds.filter { kind in
@@ -333,7 +345,7 @@ extension ServiceTimeline {
       .instance(at: place)
   }
 
-  /// The kind without the values of its first record, where an earlier release kept none of a later burst.
+  /// The kind without the values of its first record, if no sample of a later burst was kept.
   fileprivate func sampled(_ kind: Activity.Kind, at place: Occurrence) -> Activity.Kind {
     guard kind.bursts.kept.first?.first != place, instance(of: kind, at: place) == nil else {
       return kind

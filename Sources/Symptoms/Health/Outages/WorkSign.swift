@@ -16,6 +16,8 @@ package enum WorkSign: String {
   case backlog
   /// A client repeats the server error that it was given.
   case upstreamError
+  /// A running server reads its configuration again.
+  case configurationReload
   /// The program is about to end.
   case stop
   /// It was told to end, from outside.

@@ -44,16 +44,14 @@ extension OutageOnset {
       }
   }
 
-  /// Whether a service without requests logs an error as often as one with requests ends its own with it.
+  /// Whether a service without requests logs an error as often as one with requests passes it on.
   private func isRepeatedByClient(_ line: Line) -> Bool {
-    guard line.symptom.isSeries, line.service.activity.requests == 0,
-      let message = line.evidence.text.split(separator: ": ").last?.drop(while: \.isWhitespace),
-      message.contains(" ")
+    guard line.symptom.isSeries, line.service.activity.requests == 0, !line.symptom.isException
     else { return false }
     return lines.contains { other in
       outage.services.contains(other.name) && other.name != line.name
-        && other.evidence.text.hasSuffix(message) && !line.symptom.isException
         && abs(other.symptom.count - line.symptom.count) < HealthPolicy.minRepeats
+        && other.identity.hasInnermostMessage(of: line.identity)
     }
   }
 
@@ -254,13 +252,23 @@ extension OutageOnset {
     if root == serverAtOnset, lines.first?.symptom.isSeries == false, lines.count > 1 {
       return lines[1].decisive
     }
+    let useful = lines.filter { line in !isSummaryOfProxy(line) }
     let candidates =
-      lines.filter { $0.name == root && !$0.passesOn }
-      + lines.filter { $0.symptom.peers.contains(root) && !$0.service.isProxy }
-      + lines.filter(\.blamesClient)
-      + lines.filter { line in line.name == root }
-      + lines.filter { line in line.name == outage.front && !isAccessLine(line) }
+      useful.filter { $0.name == root && !$0.passesOn }
+      + useful.filter { $0.symptom.peers.contains(root) && !$0.service.isProxy }
+      + useful.filter(\.blamesClient)
+      + useful.filter { line in line.name == root }
+      + useful.filter { line in line.name == outage.front && !isAccessLine(line) }
     return candidates.first?.decisive
+  }
+
+  /// Whether a proxy only says that no server is left, just after its line that says why.
+  private func isSummaryOfProxy(_ line: Line) -> Bool {
+    line.service.isProxy && line.symptom.failureClass == .peerUnreachable
+      && lines.contains { reason in
+        reason.name == line.name && reason.symptom.failureClass == .connectionRefused
+          && reason.symptom.first.record + 1 == line.symptom.first.record
+      }
   }
 
   /// Some proxies log each failed request as an error, which gives no reason.
