@@ -16,6 +16,7 @@ struct BriefedProject {
   /// The project's folder among the paths of the sources, from which reports and diffs count.
   private let base: String
   private var folder: SourceFolder?
+  private var root: String?
   /// The lines that a bundle has of each file that it holds only in part.
   private(set) var keptLines: [String: Set<Int>] = [:]
 
@@ -31,6 +32,7 @@ struct BriefedProject {
     policy = SourcePolicy(compose)
     let folder = SourceFolder(local.sourceRoot ?? local.folder, policy)
     self.folder = folder
+    root = local.sourceRoot ?? local.folder
     base =
       local.sourceRoot.flatMap { root in ImagePath.remainder(of: local.folder, below: root) } ?? ""
     let listing = folder.list(startingWith: scope ?? [])
@@ -85,6 +87,14 @@ struct BriefedProject {
 
   /// Whether all files are at hand, so that a missing one does not exist.
   var isLocal: Bool { folder != nil }
+
+  /// Whether a file was saved after a line was logged; false where either time is unknown.
+  func wasSaved(_ path: String, after line: Evidence?) -> Bool {
+    guard let time = line?.time, let root,
+      let file = try? FileMetadata(path: ImagePath.joined(root, path))
+    else { return false }
+    return file.modified > Double(time.nanoseconds) / 1e9 + 1
+  }
 
   /// A path of the sources as seen from the project's folder.
   func title(of path: String) -> String {

@@ -45,7 +45,7 @@ extension BundleReading {
     }
     let leads = search.leads(of: error)
     // Two packages conflict with each other, whereas a compiler's first error stands alone.
-    let places = leads.bestPlaces.compactMap(search.place).prefix(leads.positions.isEmpty ? 2 : 1)
+    let places = search.places(of: leads.bestPlaces, leads).prefix(leads.positions.isEmpty ? 2 : 1)
     let shown = cause.places.map(\.file)
     outcome.report.assessment.causes[0].places += places.filter { place in
       !shown.contains(place.file)
@@ -72,7 +72,7 @@ extension BundleReading {
     let code = outcome.report.code.first { code in code.service == error.service && code.file != nil
     }
     let best = code == nil ? leads.bestPlaces : leads.placesBesideFrame(in: search.project.sources)
-    outcome.report.decisive[index].places = Array(best.compactMap(search.place).prefix(1))
+    outcome.report.decisive[index].places = Array(search.places(of: best, leads).prefix(1))
     if search.project.sources.isPartial, code == nil,
       !report.notes.contains(BriefedProject.partialSearchNote)
     {
@@ -138,12 +138,31 @@ extension ErrorSearch {
     let place = place(of: lead)
     var result = code
     result.file = place?.file
-    result.text = code.text ?? place?.text.trimmingBlanks
+    result.isEditedSince = place != nil && mayHaveMoved(lead, leads)
+    if !result.isEditedSince { result.text = code.text ?? place?.text.trimmingBlanks }
     return result
   }
 
+  /// Whether only its number leads to a line, in a file that was saved after the error.
+  private func mayHaveMoved(_ lead: Lead, _ leads: ErrorLeads) -> Bool {
+    guard lead.kind == .position, project.wasSaved(lead.file, after: leads.error.quote),
+      let text = project.sources.line(lead.line ?? 0, of: lead.file)?.trimmingBlanks
+    else { return false }
+    return text.isEmpty || !leads.lines.contains { line in line.hasSuffix(text) }
+  }
+
+  fileprivate func places(of chosen: [Lead], _ leads: ErrorLeads) -> [Place] {
+    chosen.compactMap { lead in
+      var found = place(of: lead)
+      if mayHaveMoved(lead, leads) {
+        found?.note = "the error names this line number, but the file was saved later"
+      }
+      return found
+    }
+  }
+
   /// Nil for a line of the settings, which have their own search, and for one that holds a secret.
-  fileprivate func place(of lead: Lead) -> Place? {
+  private func place(of lead: Lead) -> Place? {
     let isSetting = project.policy.settings.contains(lead.file) && !SourcePolicy.isCode(lead.file)
     guard !isSetting, !project.policy.isEnvironment(lead.file),
       let number = lead.line,

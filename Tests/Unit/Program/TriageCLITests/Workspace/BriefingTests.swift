@@ -52,6 +52,14 @@ struct BriefingTests {
     return reading.prompt(budget: budget, adding: files, redaction: &redaction)
   }
 
+  @Test(arguments: [(0, false), (600, true)])
+  func aLineNumberIsInDoubtIfItsFileWasSavedLater(second: Int, isLater: Bool) throws {
+    try project.save("api/tariffs.py", "def rate(zone):\n    return zones[zone]\n", at: second)
+    let report = try report("api-1  | \(project.time(300)) FATAL no zone, see /app/tariffs.py:2")
+    #expect(report.contains("tariffs.py:2"), "\(report)")
+    #expect(report.contains("the file was saved later") == isLater, "\(report)")
+  }
+
   @Test func aSmallBudgetKeepsTheErrorTheCodeAndTheBuild() throws {
     try project.save(
       "api/requirements.txt", (1...400).map { number in "package-\(number)\n" }.joined())
