@@ -1,4 +1,4 @@
 /// Facts of this release of logtriage.
 package enum Release {
-  package static let version: String = "0.2.0"
+  package static let version: String = "0.3.0"
 }
