@@ -528,7 +528,6 @@
       is marked as new if the log has no such error before --since, or else before the service's
       last start.
     - *zones
-    - Where a file or a container is named errors, write logtriage --errors.
   examples:
     - logtriage errors
     - logtriage errors --since 14:25 --timezone local
@@ -795,7 +794,6 @@
       Rows with failures or slow periods come first. --sort orders the rows of each service, and the
       services by their first row.
     - *zones
-    - Where a file or a container is named stats, write logtriage --stats.
   examples:
     - logtriage stats --sort duration
     - logtriage stats --sort failures --since 10m

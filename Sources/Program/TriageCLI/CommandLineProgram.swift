@@ -62,17 +62,6 @@ package enum CommandLineProgram {
     if ["--version", "version"].contains(first) {
       return ("logtriage \(Release.version)\n", "", 0)
     }
-    if CommandRegistry.yieldingToInputs.contains(first), namesInputs(words, terminal) {
-      var outcome = AnalyzeCommand.run(arguments: words, commandContext)
-      if terminal.errorsAreTerminal {
-        outcome.errors +=
-          "note: `\(first)` names an input here; the command is `logtriage --\(first)`\n"
-      }
-      return outcome
-    }
-    if let name = CommandRegistry.yieldingToInputs.first(where: { first == "--" + $0 }) {
-      words[0] = name
-    }
     if let (command, rest) = CommandRegistry.find(words) {
       return command.run(arguments: rest, commandContext)
     }
@@ -80,16 +69,6 @@ package enum CommandLineProgram {
       return group(first, Array(words.dropFirst()))
     }
     return AnalyzeCommand.run(arguments: words, commandContext)
-  }
-
-  /// Whether `analyze` takes these words, and finds a file, a service or a container by the first.
-  private static func namesInputs(_ arguments: [String], _ terminal: Terminal) -> Bool {
-    guard let words = try? CommandWords(arguments, of: AnalyzeCommand.syntax), !words.wantsHelp
-    else { return false }
-    if FileManager.default.fileExists(atPath: arguments[0]) { return true }
-    let input = try? AnalyzeInput.of(words.operands, terminal, options: .init(words))
-    if case .running = input { return true }
-    return false
   }
 
   /// Whether a first word that is no command is something to analyse, or an option of `analyze`.
@@ -106,10 +85,7 @@ package enum CommandLineProgram {
     // Nor has one a dot, and a container is looked for before the file is called missing.
     if word.dropFirst().contains(".") { return true }
     // A mistyped command should not query the engine.
-    let commands = CommandRegistry.firstWords.filter {
-      !CommandRegistry.yieldingToInputs.contains($0)
-    }
-    guard Spelling.hint(word, among: commands).isEmpty,
+    guard Spelling.hint(word, among: CommandRegistry.firstWords).isEmpty,
       AnalyzeInput.mayBeName(word)
     else { return false }
     // `analyze` reports an engine that cannot be asked.

@@ -128,14 +128,14 @@ def notified() -> None:
 
 
 def stats() -> None:
-    """The command reads a live stack, unless a file or a container has its name."""
+    """The command reads a live stack, even if a file or a container has its name."""
     with shop() as project:
         rows = json.loads(project.run("$LT stats --json"))["rows"]
         assert [row["name"] for row in rows] == ["GET /search", "shop.mail"], rows
-        assert "verdict" in json.loads(project.run("docker compose logs > stats; $LT stats --json"))
-        assert "rows" in json.loads(project.run("$LT --stats --json"))
+        assert "rows" in json.loads(project.run("docker compose logs > stats; $LT stats --json"))
+        assert "verdict" in json.loads(project.run("$LT ./stats --json"))
         project.run("rm stats; docker rename $(docker compose ps -q web) stats")
-        assert "verdict" in json.loads(project.run("$LT stats --json"))
+        assert "verdict" in json.loads(project.run("$LT analyze stats --json"))
 
 
 if __name__ == "__main__":

@@ -48,9 +48,6 @@ enum CommandRegistry {
     TemplatesCommand.self,
   ]
 
-  /// The commands whose names earlier releases took for a file or a container, which still wins.
-  static let yieldingToInputs: Set<String> = ["stats", "errors"]
-
   /// The first words of commands, each once.
   static var firstWords: [String] { commands.map { $0.syntax.name[0] }.distinct() }
 

@@ -90,8 +90,6 @@ struct OptionSyntax: Sendable {
   var isRepeatable: Bool = false
   /// The value of an option that is given without one; nil where the value is required.
   var impliedValue: String?
-  /// The name that other commands have for it, which is accepted too.
-  var otherName: String?
   /// Whether a word after an option with an implied value is its value.
   var takesValue: @Sendable (String) -> Bool = { word in word.first?.isNumber == true }
 }

@@ -26,9 +26,6 @@ package struct CommandWords: Sendable {
   /// Whether it was given only as `-h`.
   private(set) var wantsBriefHelp = false
 
-  /// The names of the format for people; every command accepts each of them.
-  private static let plainFormats = ["terminal", "text", "table"]
-
   /// Filters that other viewers have as options, and that are conditions here.
   private static let conditions: [String: String] = [
     "--level": "level>=warning", "--severity": "level>=warning", "--status": "status=5xx",
@@ -72,8 +69,7 @@ package struct CommandWords: Sendable {
     let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     let name = String(parts[0])
     let known = syntax.allOptions.first { option in
-      option.name == name || option.otherName == name
-        || option.short.map { "-\($0)" == name } == true
+      option.name == name || option.short.map { "-\($0)" == name } == true
     }
     guard let option = known else {
       if let reason = syntax.refused[name] { throw UsageError("\(name): \(reason)") }
@@ -101,9 +97,6 @@ package struct CommandWords: Sendable {
     }
     if case .seconds = kind, value.last?.isLetter == true {
       value = WaitTime.seconds(value)?.description ?? value
-    }
-    if option.name == "--format", Self.plainFormats.contains(value) {
-      value = syntax.formats.first(where: Self.plainFormats.contains) ?? value
     }
     if let problem = kind.problem(of: value, for: name) { throw UsageError(problem) }
     options.append((option.name, value))

@@ -93,8 +93,8 @@ enum OptionGroup {
     OptionSyntax(name: "--compatibility", summary: "name containers as compose 1 does"),
     OptionSyntax(
       name: "--services", value: .text("A,B"),
-      summary: "the services of the cluster, also as --service (default: all with an image "
-        + "named weaviate)", isRepeatable: true, otherName: "--service"),
+      summary: "the services of the cluster (default: all with an image named weaviate)",
+      isRepeatable: true),
     OptionSyntax(
       name: "--containers", value: .text("A,B"),
       summary: "the containers of a cluster without compose"),

@@ -32,9 +32,11 @@ struct ZoneChoice {
 
   /// The zone of the output; what programs read is in UTC, also within its sentences.
   func shown(by syntax: CommandSyntax, _ words: CommandWords) -> ClockZone {
+    let isWatch = syntax.title == WatchCommand.syntax.title
+    let report = isWatch ? words["--report"] ?? words["--output"] : nil
     let isForPrograms =
       Self.formatsForPrograms.contains(words["--format"] ?? "")
-      || words["--report"]?.lowercased().hasSuffix(".json") == true
+      || report?.lowercased().hasSuffix(".json") == true
       || syntax.title == MCPCommand.syntax.title
     return isForPrograms ? .utc : chosen ?? .utc
   }

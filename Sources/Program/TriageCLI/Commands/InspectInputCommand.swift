@@ -2,7 +2,7 @@ import EvidenceFiles
 import Intake
 import LogStream
 
-/// `logtriage inspect-input PATH [--format text|json]`: shows how each input file is read.
+/// `logtriage inspect-input PATH [--format terminal|json]`: shows how each input file is read.
 ///
 /// The table lists formats, line and record counts, time span, clock skew, and damaged, truncated
 /// or skipped parts. Read and unread bytes add up to the size of the input.

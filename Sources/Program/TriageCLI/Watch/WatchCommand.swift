@@ -41,7 +41,8 @@ enum WatchCommand: Command {
       OptionSyntax(
         name: "--report", short: "o", value: .file,
         summary: "write the report to FILE on exit and on SIGUSR1; the extension (.md, .html "
-          + "or .json) selects the format; also --output", otherName: "--output"),
+          + "or .json) selects the format"),
+      OptionSyntax(name: "--output", value: .file, summary: "the same as --report"),
       OptionSyntax(
         name: "--format", value: .choice("FORM", ["terminal", "jsonl"]),
         summary: "output format (jsonl prints one JSON line per finding, diagnosis and state)"),

@@ -43,7 +43,7 @@ extension WatchOptions {
       until = time
     }
     exitConfidence = words["--exit-on"].flatMap { Confidence(rawValue: $0) }
-    report = words["--report"]
+    report = words["--report"] ?? words["--output"]
     if words.has("--verbose") { minSeverity = .info }
     queriesNodes = !words.has("--no-api")
     showsObjects = words["--format"] == "jsonl"

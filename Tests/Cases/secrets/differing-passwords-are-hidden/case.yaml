@@ -3,7 +3,7 @@
   status: 1
   output:
     lacks: [right-one, wrong-one]
-- run: logtriage compose check ./c.yaml --format=text --all
+- run: logtriage compose check ./c.yaml --format=terminal --all
   status: 1
   output:
     lacks: [right-one, wrong-one]
