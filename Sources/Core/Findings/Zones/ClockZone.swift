@@ -13,13 +13,26 @@ package struct ClockZone: Equatable, Sendable {
       self.seconds = seconds
       self.name = name.hasPrefix("+") || name.hasPrefix("-") ? "UTC" + name : name
     }
+
+    /// Nil for an offset of a day or more, and for a name that is not safe to print.
+    package init?(checking seconds: Int64, name: String) {
+      let isPlain = name.allSatisfy { character in
+        character.isASCII && (character.isLetter || character.isNumber || "+-".contains(character))
+      }
+      guard isPlain, (3...8).contains(name.count), abs(seconds) < 86_400 else { return nil }
+      self.init(seconds: seconds, name: name)
+    }
   }
 
   /// A change of the clocks.
-  struct Transition: Equatable, Sendable {
+  package struct Transition: Equatable, Sendable {
     /// Seconds since 1970.
     let time: Int64
     let offset: Offset
+
+    package init(at time: Int64, to offset: Offset) {
+      (self.time, self.offset) = (time, offset)
+    }
   }
 
   /// The zone of the times that `Phrase` writes; a command binds it for its own thread.
@@ -28,13 +41,15 @@ package struct ClockZone: Equatable, Sendable {
   package static let utc: ClockZone = ClockZone(first: Offset(seconds: 0, name: "UTC"))
 
   /// The offset before the first transition.
-  let first: Offset
+  private let first: Offset
   /// In the order of time.
-  var transitions: [Transition] = []
-  /// What holds after the last transition.
-  var rule: ZoneRule?
+  private let transitions: [Transition]
 
   private static let second: Int64 = 1_000_000_000
+
+  package init(first: Offset, transitions: [Transition] = []) {
+    (self.first, self.transitions) = (first, transitions)
+  }
 
   /// Returns `body` with the shown zone of this thread, for another thread to run.
   package static func keepingShown<Value>(_ body: @escaping @Sendable () -> Value)
@@ -78,8 +93,12 @@ package struct ClockZone: Equatable, Sendable {
   }
 
   private func offset(atSecond time: Int64) -> Offset {
-    if let rule, time >= transitions.last?.time ?? .min { return rule.offset(atSecond: time) }
-    return transitions.last { transition in transition.time <= time }?.offset ?? first
+    var (low, high) = (0, transitions.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if transitions[middle].time <= time { low = middle + 1 } else { high = middle }
+    }
+    return low == 0 ? first : transitions[low - 1].offset
   }
 }
 
@@ -91,16 +110,15 @@ extension ClockZone {
     if digits.count == 4, !digits.contains(":") {
       digits = digits.prefix(2) + ":" + digits.suffix(2)
     }
-    guard let sign = signed.first, "+-".contains(sign), let size = ZoneRule.seconds(digits[...]),
-      (0...14 * 3600).contains(size), size % 60 == 0, digits.first?.isNumber == true
+    let parts = digits.split(separator: ":", omittingEmptySubsequences: false)
+    let numbers = parts.compactMap { part in UInt8(part).map(Int64.init) }
+    guard let sign = signed.first, "+-".contains(sign), digits.first?.isNumber == true,
+      numbers.count == parts.count, numbers.count <= 2
     else { return nil }
-    let name = "\(sign)\((size / 3600).zeroPadded(to: 2)):\((size / 60 % 60).zeroPadded(to: 2))"
+    let (hours, minutes) = (numbers[0], numbers.count == 2 ? numbers[1] : 0)
+    let size = hours * 3600 + minutes * 60
+    guard minutes < 60, size <= 14 * 3600 else { return nil }
+    let name = "\(sign)\(hours.zeroPadded(to: 2)):\(minutes.zeroPadded(to: 2))"
     self.init(first: Offset(seconds: sign == "-" ? -size : size, name: name))
-  }
-
-  /// Reads a rule as in the variable TZ: `CET-1CEST,M3.5.0,M10.5.0/3`.
-  package init?(rule text: String) {
-    guard let rule = ZoneRule(text) else { return nil }
-    self.init(first: rule.standard, rule: rule)
   }
 }

@@ -42,8 +42,13 @@ package struct LogZones {
     to sets: inout [LogSet], _ containers: [ContainerInspection], _ project: ComposeProject?,
     names: [String: String]
   ) {
-    let stated = statedZones(containers, project)
-    guard !stated.isEmpty, sets.contains(where: hasOwnClock) else { return }
+    let settings = zoneSettings(containers, project)
+    guard !settings.isEmpty, sets.contains(where: hasOwnClock) else { return }
+    let stated = settings.compactMapValues { setting in
+      let name = String(setting.trimmingPrefix(":"))
+      return ClockZone.named(name) ?? ClockZone(rule: name)
+    }
+    guard !stated.isEmpty else { return }
     let singles = LogChoice(sets.map(\.name)) { names[$0] }.singles
     var candidates: [(set: Int, container: String, zone: ClockZone, span: ClosedRange<Int64>)] = []
     var certain: [ClosedRange<Int64>] = []
@@ -77,19 +82,16 @@ package struct LogZones {
       ?? .max
   }
 
-  /// By service; what a container runs with wins over the files.
-  private static func statedZones(_ containers: [ContainerInspection], _ project: ComposeProject?)
-    -> [String: ClockZone]
+  /// The values of `TZ` by service; what a container runs with wins over the files.
+  private static func zoneSettings(_ containers: [ContainerInspection], _ project: ComposeProject?)
+    -> [String: String]
   {
     var settings: [String: String] = [:]
     for service in project?.services ?? [] {
       settings[service.name] = service.environment.last { $0.name == "TZ" }?.value
     }
     for container in containers { settings[container.service] = container.variable("TZ") }
-    return settings.compactMapValues { setting in
-      let name = String(setting.trimmingPrefix(":"))
-      return ClockZone.named(name) ?? ClockZone(rule: name)
-    }
+    return settings
   }
 
   /// Whether the first lines have a time that is not the engine's.

@@ -1,5 +1,8 @@
 import Findings
 import Foundation
+import Intake
+import Platform
+import TestSupport
 import Testing
 
 struct ClockZoneTests {
@@ -7,10 +10,6 @@ struct ClockZoneTests {
 
   private static func time(_ text: String) throws -> Timestamp {
     try #require(Timestamp(rfc3339: text))
-  }
-
-  private static func file(_ name: String) throws -> [UInt8] {
-    Array(try Data(contentsOf: URL(filePath: "/usr/share/zoneinfo/\(name)")))
   }
 
   @Test(arguments: [
@@ -25,7 +24,7 @@ struct ClockZoneTests {
     ("Asia/Kathmandu", "2026-01-01T00:00:00Z", "2026-01-01 05:45:00 UTC+0545"),
   ])
   func aTimeHasTheOffsetOfItsOwnDay(name: String, time: String, shown: String) throws {
-    let (zone, time) = (try #require(ClockZone(file: try Self.file(name))), try Self.time(time))
+    let (zone, time) = (try #require(ClockZone.named(name)), try Self.time(time))
     #expect(ClockZone.$shown.withValue(zone) { Phrase.zonedClock(time) } == shown)
   }
 
@@ -54,10 +53,37 @@ struct ClockZoneTests {
     #expect(ClockZone(offset: text)?.offset(at: Timestamp(nanoseconds: 0)).seconds == seconds)
   }
 
-  @Test func aCutFileIsNoZone() throws {
-    let bytes = try Self.file("Europe/Berlin")
-    for count in stride(from: 0, to: bytes.count - 40, by: 37) {
-      #expect(ClockZone(file: Array(bytes.prefix(count))) == nil)
+  @Test(arguments: [0, 3, 40, 500])
+  func aCutFileIsNoZone(count: Int) throws {
+    let folder = try TemporaryFolder()
+    let whole = try Data(contentsOf: URL(filePath: "/usr/share/zoneinfo/Europe/Berlin"))
+    try whole.prefix(count).write(to: URL(filePath: folder.path + "/Cut"))
+    try whole.write(to: URL(filePath: folder.path + "/Whole"))
+    #expect(ClockZone.named("Cut", in: folder.path) == nil)
+    #expect(ClockZone.named("Whole", in: folder.path) != nil)
+  }
+
+  @Test(arguments: [
+    "/usr/share/zoneinfo/Europe/Berlin", ":/usr/share/zoneinfo/Europe/Berlin",
+    "../zoneinfo/Europe/Berlin", "CET-1/../../zoneinfo/Europe/Berlin", "Europe/Berlin\0",
+  ])
+  func aSettingCannotNameAPath(setting: String) {
+    #expect((ClockZone.named(setting) ?? ClockZone(rule: setting)) == nil)
+  }
+
+  @Test(arguments: [
+    ("EST5", true), ("<+04>-4", true), ("IST-5:30", true), ("Europe/Nowhere", false),
+    ("CEST", false), ("", false), ("CET-1CEST,M13.5.0,M10.5.0", false), ("EST5 x", false),
+  ])
+  func aMalformedRuleIsNotTakenForUTC(rule: String, isZone: Bool) {
+    #expect((ClockZone(rule: rule) != nil) == isZone)
+  }
+
+  @Test func threadsThatReadSeveralZonesEachGetTheirOwn() {
+    let hours: [Int64] = Array(1...12)
+    let offsets = Threads.map(hours, threads: 6) { hour in
+      ClockZone(rule: "ABC-\(hour)")?.offset(at: Timestamp(nanoseconds: 0)).seconds
     }
+    #expect(offsets == hours.map { hour in hour * 3600 })
   }
 }
