@@ -3,16 +3,17 @@ import ComposeFile
 package import Diagnosis
 import Docker
 import Findings
-import StackModel
+package import StackModel
 
 extension RemedyPlanner {
   /// The steps that bring exposed data onto a volume; nil where they cannot be made safe.
   package func safeguard(for data: ExposedData, risk: String) -> Remedy? {
-    let name = data.service.service
-    guard evidence.containers(of: name).count == 1, data.service.inspection?.hasProcess == true,
-      data.service.sharers.isEmpty, evidence.stack.site.deployer == .compose,
-      let written = text.project[service: name], let move = move(of: data)
+    let name = data.service
+    guard let service = evidence.stack[name], let container = service.inspection,
+      evidence.containers(of: name).count == 1, container.hasProcess, service.sharers.isEmpty,
+      evidence.stack.site.deployer == .compose, let written = text.project[service: name]
     else { return nil }
+    let move = move(of: data, in: container)
     var remedy = Remedy(cause: risk, title: "Move the data of \(name) onto a volume")
     if !data.isMountWritten {
       let volume = unusedVolumeName(for: name)
@@ -27,7 +28,7 @@ extension RemedyPlanner {
       remedy.steps = [edit]
     }
     func step(_ task: String, _ action: ContainerOperation.Action) -> Remedy.Step {
-      Remedy.Step(task, operations: [evidence.stack.operation(action, on: data.service)])
+      Remedy.Step(task, operations: [evidence.stack.operation(action, on: service)])
     }
     remedy.steps += [
       step("Stop \(name), so that its files are consistent", .stop),
@@ -47,8 +48,7 @@ extension RemedyPlanner {
     return remedy
   }
 
-  private func move(of data: ExposedData) -> DataMove? {
-    guard let container = data.service.inspection else { return nil }
+  private func move(of data: ExposedData, in container: ContainerInspection) -> DataMove {
     let mount = data.anonymousMount
     return DataMove(
       source: data.path, target: data.writtenPath,

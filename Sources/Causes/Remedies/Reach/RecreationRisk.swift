@@ -31,22 +31,17 @@ struct RecreationRisk {
 
   /// A warning if the data is on a tmpfs.
   private func inMemory(_ service: ComposeService) -> String? {
-    guard evidence.stack[service.name]?.keepsDataInMemory == true else { return nil }
+    guard evidence.stack[service.name]?.dataLoss.isInMemory == true else { return nil }
     return "\(service.name) keeps its data in memory only; a restart deletes it."
   }
 
   /// A warning if a new container would lose the data, or not find it.
   private func inContainer(_ service: ComposeService) -> String? {
-    if let known = evidence.stack[service.name],
-      let data = ExposedData(of: known, in: project, evidence.findings), data.isMountWritten
-    {
-      return data.warning
+    let loss = evidence.stack[service.name]?.dataLoss
+    if let data = loss?.exposed, data.isMountWritten { return data.warning }
+    if let path = loss?.lostPath {
+      return "A new container of \(service.name) loses the data in \(path)."
     }
-    let path =
-      evidence.findings.all.lazy.filter { $0.subject?.name == service.name }
-      .compactMap { $0.values["in-container"]?.first }.first
-      ?? unmountedData(of: service.name)
-    if let path { return "A new container of \(service.name) loses the data in \(path)." }
     return lostName(of: service)
   }
 
@@ -57,15 +52,6 @@ struct RecreationRisk {
       service.hostname == nil, service[environment: name] == nil
     else { return nil }
     return "\(service.name) has no fixed host name, so a new container does not find its data."
-  }
-
-  /// The folder in which a product keeps data, if nothing is mounted that could hold it.
-  private func unmountedData(of service: String) -> String? {
-    guard let container = evidence.containers(of: service).first,
-      let data = DataLocation(project[service: service], container), !data.hasDeclaredVolume,
-      !container.mounts.contains(where: { $0.isWritable || data.path.isWithin($0.destination) })
-    else { return nil }
-    return data.path
   }
 
   /// What else a new container would pick up from the files.

@@ -41,7 +41,7 @@ struct RemedyWriter {
     if isOfClass, steps.count < plan.steps.count { steps = [] }
     if isOfClass, let first = steps.first, first.kind == .manual { title = first.action }
     let isComputed = steps.first.map { step in step.kind != .manual } ?? false || !changes.isEmpty
-    steps = UnsavedData(text).saved(steps, &changes)
+    steps = UnsavedData(text.base.stack).saved(steps, &changes)
     steps = Self.applyingDiffOnce(scope.values.apiKey?.prependingExport(to: steps, scope) ?? steps)
     let shared = score.failureClass == .pathNotPermitted ? scope.sharedFolderWarning : nil
     let danger = [shared ?? "", text.joined(plan.danger)].filter { !$0.isEmpty }
@@ -50,7 +50,7 @@ struct RemedyWriter {
       cause: score.id, title: title, danger: danger.isEmpty ? nil : danger,
       steps: steps, changes: changes)
     if !isComputed { remedy.source = isOfClass ? .failureClass : .cause }
-    remedy.servicesInMemory = text.base.stack.services.filter(\.keepsDataInMemory).map(\.service)
+    remedy.servicesInMemory = text.base.stack.services.filter(\.dataLoss.isInMemory).map(\.service)
     return remedy
   }
 

@@ -5,30 +5,14 @@ import Findings
 
 /// Adds backup steps before a container is recreated whose data is on no volume.
 struct UnsavedData {
-  /// A data path inside a service's container.
-  private struct DataLocation {
-    var service: DeployedService
-    var path: String
-    /// The changes that another way of saving it needs.
-    var fixes: [SettingChange]
-  }
-
-  private let locations: [DataLocation]
+  private let locations: [(service: DeployedService, folder: DataLoss.Folder)]
   private let stack: Deployment
 
-  init(_ text: PassageContext) {
-    stack = text.base.stack
-    let findings = text.findings([
-      "compose/data-path-not-on-volume", "compose/weaviate/data-path-not-on-volume",
-      "compose/data-beside-volume",
-    ])
-    locations = findings.compactMap {
-      finding -> DataLocation? in
-      guard let path = finding.values["in-container"]?.first,
-        let service = finding.subject.flatMap({ text.base.stack[$0.name] })
-      else { return nil }
-      return DataLocation(service: service, path: path, fixes: finding.fixes)
-    }.distinct(by: \.service.service)
+  init(_ stack: Deployment) {
+    self.stack = stack
+    locations = stack.services.compactMap { service in
+      service.dataLoss.inContainer.map { folder in (service, folder) }
+    }
   }
 
   /// Inserts a step that copies the data out and mounts it, before the first recreation.
@@ -42,7 +26,7 @@ struct UnsavedData {
     }
     guard !isGuarded else { return steps }
     let lost = locations.filter { location in
-      !location.fixes.contains(where: changes.contains)
+      !location.folder.fixes.contains(where: changes.contains)
         && steps.contains { Self.recreates($0, location.service) }
     }
     guard
@@ -58,16 +42,16 @@ struct UnsavedData {
     var commands: [String] = []
     var folders: [String] = []
     for location in lost {
-      let name = location.service.service
+      let (name, path) = (location.service.service, location.folder.path)
       let isStopped = stopped.contains { $0.service.service == name }
       let copy = stack.operation(
-        .copyOut(path: location.path, archive: "\(name)-data.tar"), on: location.service)
+        .copyOut(path: path, archive: "\(name)-data.tar"), on: location.service)
       guard let folder = ShellWord.quoted("\(name)-data"),
         let command = command(for: copy, into: folder, isStopped: isStopped)
       else { continue }
       changes.append(
         SettingChange(
-          service: name, path: "volumes.\(location.path)", value: "./\(name)-data:\(location.path)")
+          service: name, path: "volumes.\(path)", value: "./\(name)-data:\(path)")
       )
       step.operations.append(copy)
       commands.append(command)

@@ -34,12 +34,14 @@ enum DataBesideVolume {
           isForData(mount) && !settings.contains { mentions(mount.target, in: $0) }
         })
       else { return nil }
-      return Finding(
+      var finding = Finding(
         id: id, kind: .compose, severity: .warning,
         title: "The volume is mounted at \(mount.target), but the data is in \(data)",
         proves: "What the service keeps in \(data) is lost when its container is recreated.",
         subject: .service(service.name), samples: [mount.origin.evidence(text: mount.target)],
-        values: ["in-container": [data], "mount": [mount.target]])
+        values: ["mount": [mount.target]])
+      finding.dataInContainer = data
+      return finding
     }
   }
 

@@ -13,21 +13,18 @@ struct DataRisks {
   private static let generalID = "docker/data-beside-volume"
 
   init(_ stack: ExaminedStack, _ base: EvidenceBase) {
-    exposed = base.stack.services.compactMap { service in
-      stack.evidence.project.flatMap { project in
-        ExposedData(of: service, in: project, base.findings)
-      }
-    }
+    let all = base.stack.services.compactMap(\.dataLoss.exposed)
+    exposed = stack.evidence.project == nil ? [] : all.filter(\.isRisk)
   }
 
   /// Puts these risks first, in place of those whose command or obvious answer deletes the data.
   func add(to diagnosis: inout StackDiagnosis) {
-    let names: [String?] = exposed.map(\.service.service)
+    let names: [String?] = exposed.map(\.service)
     let own = exposed.map { data in
       var risk = Risk(
         pending: prevention(of: data, in: diagnosis)?.score.id ?? Self.generalID, data.warning,
         command: nil)
-      let others = exposed.map(\.service.service).filter { name in name != data.service.service }
+      let others = exposed.map(\.service).filter { name in name != data.service }
       if !others.isEmpty { risk.explanation += " The same goes for \(others.listed(max: 5))." }
       risk.explanation += " The data must be copied onto that volume first."
       (risk.evidence, risk.isPending, risk.isAboutData) = (data.evidence, data.isMountWritten, true)
@@ -56,7 +53,7 @@ struct DataRisks {
     let all = exposed.compactMap { data -> Remedy? in
       let id = prevention(of: data, in: diagnosis)?.score.id ?? Self.generalID
       let ofProduct = own.first { remedy in remedy.cause == id }
-      let isOfCluster = nodes.count > 1 && nodes.contains(data.service.service)
+      let isOfCluster = nodes.count > 1 && nodes.contains(data.service)
       if isOfCluster || ofProduct?.isClusterRepair == true { return ofProduct }
       return planner.safeguard(for: data, risk: id) ?? ofProduct
     }
@@ -67,13 +64,9 @@ struct DataRisks {
   static func volumeOffers(
     for stack: ExaminedStack, _ base: EvidenceBase, planner: () -> RemedyPlanner?
   ) -> [Remedy] {
-    guard let project = stack.evidence.project, stack.evidence.workspace?.isLive == true else {
-      return []
-    }
-    return base.stack.services.compactMap { service in
-      guard let data = ExposedData(of: service, in: project, base.findings, includesUnmounted: true)
-      else { return nil }
-      return planner()?.safeguard(for: data, risk: generalID)
+    guard stack.evidence.project != nil, stack.evidence.workspace?.isLive == true else { return [] }
+    return base.stack.services.compactMap(\.dataLoss.exposed).compactMap { data in
+      planner()?.safeguard(for: data, risk: generalID)
     }
   }
 

@@ -37,6 +37,11 @@ extension TriageConclusion {
     (base.hasWholeLogs, base.novel) = (!isPart, novelty?.new ?? [])
     base.stack = stack.model.deployment(
       of: base.services, unnamedLogs: stack.facts.unnamedLogs, assessed.all)
+    base.stack.assessDataLoss(
+      in: evidence.project ?? evidence.described?.project ?? evidence.writtenProject
+        ?? stack.model.project,
+      containers: evidence.engine.inspections.values.filter { container in !container.isOneOff },
+      findings)
     base.deletedFindings = stack.deleted.findings
     stack.product.complete(&base, assessed.all, evidence)
     return base

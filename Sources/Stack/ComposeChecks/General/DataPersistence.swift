@@ -27,14 +27,14 @@ extension StackChecks {
         at: [near.evidence], values: ["path": [path], "mount": [near.target]])
     }
     guard product.kind != "redis" || service.redisIsStore else { return nil }
-    return CheckRule("compose/data-path-not-on-volume").finding(
+    var finding = CheckRule("compose/data-path-not-on-volume").finding(
       .info, service, "\(product.title) keeps its data in \(path), which is not on a named volume",
       proves: product.declaresVolume
         ? "The image creates an anonymous volume; `down` and a new container leave it behind."
         : "The data is in the container, and is deleted with it.",
-      at: [service.evidence(of: "image")],
-      values: product.declaresVolume
-        ? ["path": [path]] : ["path": [path], "in-container": [path]])
+      at: [service.evidence(of: "image")], values: ["path": [path]])
+    if !product.declaresVolume { finding.dataInContainer = path }
+    return finding
   }
 
   /// A mount within two edits of the data path, which was probably meant for the data.

@@ -35,8 +35,7 @@ package struct DeployedService: Equatable, Sendable {
   /// The arguments of its start command.
   package var command: [String] = []
   package var mounts: [Mount] = []
-  /// Whether its data is on a tmpfs.
-  package var keepsDataInMemory = false
+  @Indirect package internal(set) var dataLoss: DataLoss = DataLoss()
   /// The folder with its data, where its product is known.
   package var dataFolder: String?
   package var ports: [Port] = []

@@ -48,8 +48,6 @@ extension Stack {
         // Without its files, compose would fail, or take those of the current folder.
         if !site.hasFiles { service.isComposed = false }
         service.isNamed = !unnamedLogs.contains(name)
-        service.keepsDataInMemory =
-          written[name].map(project.keepsDataInMemory) ?? false
         let needed = reach(of: name) { Set(written[$0]?.dependencies.map(\.service) ?? []) }
         service.dependencies = Set(needed.dropFirst())
           .filter { written[$0]?.isActive != false || written[name]?.isActive == false }

@@ -55,7 +55,7 @@ struct ClusterNames {
   private func addNodes(to steps: inout StepValues, _ stack: Deployment) {
     let founder = nodes.first(where: \.isFounder)
     // A stop empties a tmpfs, so such a node is never restarted for the sake of another.
-    let inMemory = Set(stack.services.filter(\.keepsDataInMemory).map(\.service))
+    let inMemory = Set(stack.services.filter(\.dataLoss.isInMemory).map(\.service))
     let joiner = nodes.first { $0.hasJoin && !$0.isFounder && !inMemory.contains($0.service) }
     let canStopAll = !nodes.contains { inMemory.contains($0.service) }
     steps.names["serving"] = serving

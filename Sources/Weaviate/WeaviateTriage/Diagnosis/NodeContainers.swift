@@ -131,10 +131,10 @@ struct NodeContainers {
       now.seconds(since: started) < Self.restartMargin
     else { return false }
     let own: [Finding] = found.all.filter { $0.service == container.service }
-    func isOfThisRun(_ line: Finding) -> Bool { line.last.map { $0 >= started } ?? false }
+    func isFromCurrentRun(_ line: Finding) -> Bool { line.last.map { $0 >= started } ?? false }
     let hasObstacle: Bool = own.contains { finding in
       finding.severity >= .error
-        && (finding.kind == .compose || finding.kind == .log && isOfThisRun(finding))
+        && (finding.kind == .compose || finding.kind == .log && isFromCurrentRun(finding))
     }
     guard !hasObstacle else { return false }
     if let leaderless = own.first(where: { $0.id == "weaviate/api/leader-lost" }) {
@@ -142,7 +142,7 @@ struct NodeContainers {
         && leaderless.values["away", default: []].isEmpty
     }
     return own.contains { $0.id == "weaviate/api/unreachable" }
-      && !own.contains { $0.id == "weaviate/startup/serving" && isOfThisRun($0) }
+      && !own.contains { $0.id == "weaviate/startup/serving" && isFromCurrentRun($0) }
   }
 
   /// The compose file has the data on a volume, and the container that was made earlier has not.
@@ -150,19 +150,19 @@ struct NodeContainers {
     let id = "compose/weaviate/data-path-not-on-volume"
     guard let written = layout.members.first(where: { $0.service == container.service })?.dataPath,
       found.finding(id, about: .service(container.service)) == nil,
-      let path = container.weaviateDataPath,
-      !container.mounts.contains(where: { path.isWithin($0.destination) })
+      let path = container.weaviateDataPath, container.mount(holding: path) == nil
     else { return nil }
     var finding = finding(
       id, .warning, "The container keeps its data in \(path), which is not on a volume",
       about: container, kind: .compose,
       values: [
-        "path": [path], "in-container": [path], "mounts": [written],
+        "path": [path], "mounts": [written],
         "hint": [
           "The compose file has \(written) on a volume, but the containers are older and still keep "
             + "their data in \(path): `docker compose up -d` would delete it."
         ],
       ])
+    finding.dataInContainer = path
     finding.fixes = [.environment(container.service, "PERSISTENCE_DATA_PATH", written)]
     return finding
   }
@@ -190,8 +190,7 @@ struct NodeContainers {
   /// Every node has its data on a volume or in a folder of the host, so warnings about a tmpfs do not apply.
   private var dataOnDisk: Finding? {
     let isMounted = containers.allSatisfy { container in
-      guard let path = container.weaviateDataPath else { return false }
-      return container.mounts.contains { $0.type != "tmpfs" && path.isWithin($0.destination) }
+      container.weaviateDataPath.map(container.storage(of:))?.outlivesContainer == true
     }
     // Only the compose file says whether a named volume is a tmpfs.
     guard !containers.isEmpty, isMounted, !layout.members.isEmpty,

@@ -42,8 +42,7 @@ struct UnmountedData {
       guard found.finding(Self.findingID, about: .service(container.service)) != nil else {
         return false
       }
-      let mount: ContainerMount? = container.weaviateDataPath.flatMap(container.mount(holding:))
-      return mount == nil || mount?.type == "tmpfs"
+      return container.weaviateDataPath.map(container.storage(of:))?.outlivesContainer != true
     }
     func mayHoldData(_ container: ContainerInspection) -> Bool {
       if let schema = cluster.view(ofService: container.service)?.localSchema {
@@ -127,11 +126,11 @@ struct UnmountedData {
     }
     // `writable` recreates the nodes that it names, except those on a tmpfs.
     let madeWritable: [String] = calls.filter { $0.verb == .writable }.flatMap(\.arguments)
-      .filter { base.stack[$0]?.keepsDataInMemory == false }
+      .filter { base.stack[$0]?.dataLoss.isInMemory == false }
     let recreated: Set<String> = checked.union(
       madeWritable + calls.flatMap { Self.nodes(recreatedBy: $0, among: base.clusterNodes) })
     let stopped = Set(calls.flatMap { Self.nodes(stoppedBy: $0, among: base.clusterNodes) })
-    let inMemory: [String] = services.filter { base.stack[$0]?.keepsDataInMemory == true }
+    let inMemory: [String] = services.filter { base.stack[$0]?.dataLoss.isInMemory == true }
     let removed: [String] = removedAtStop.filter(stopped.union(recreated).contains)
     guard removed.isEmpty else { return replacingContainersFirst(of: removed, remedy) }
     // The move onto a volume changes a mount on purpose.

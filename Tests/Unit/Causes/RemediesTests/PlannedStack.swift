@@ -103,6 +103,7 @@ struct PlannedStack {
       })
     stack.composeFile = "compose.yaml"
     stack.project = "shop"
+    stack.assessDataLoss(in: project, containers: containers, FindingSet(findings))
     var cause = FoundCause(
       id: id, confidence: .likely, title: "", explanation: "",
       subjects: [.service(service)], supporting: findings.map(\.id), failureClass: failureClass)

@@ -1,3 +1,4 @@
+import ComposeFile
 import StackModel
 import Findings
 import Testing
@@ -48,6 +49,7 @@ struct RemedyWriterTests {
     var base = EvidenceBase(findings: FindingSet([finding]))
     base.stack = Deployment(services: [DeployedService("db")])
     base.stack.services[0].isComposed = true
+    base.stack.assessDataLoss(in: ComposeProject { _ in nil }, containers: [], base.findings)
     let plan = Cause.RemedyPlan(
       title: "Repair it", fixesOf: [finding.id], steps: [StepTemplate("Up", command: "{up-all}")])
     let score = FoundCause(

@@ -1,3 +1,4 @@
+import ComposeFile
 import StackModel
 import Findings
 import Testing
@@ -19,13 +20,12 @@ struct UnsavedDataTests {
     var service = DeployedService("db")
     service.container = "shop-db-1"
     service.isComposed = true
-    var base = EvidenceBase(findings: FindingSet([finding]))
-    base.stack = Deployment(services: [service])
+    var stack = Deployment(services: [service])
+    stack.assessDataLoss(in: ComposeProject { _ in nil }, containers: [], FindingSet([finding]))
     var changes = changes
-    let text = PassageContext(base: base, observations: Observations(base))
-    var writer = StepWriter(StepScope(stack: base.stack, services: ["db"]))
+    var writer = StepWriter(StepScope(stack: stack, services: ["db"]))
     let steps = writer.steps(commands.map { StepTemplate("Do it", command: $0) })
-    return UnsavedData(text).saved(steps, &changes)
+    return UnsavedData(stack).saved(steps, &changes)
   }
 
   @Test(arguments: ["{up}", "{up-all}", "{compose} up -d web db; date", "{run:sh} -c 'mv a b'"])

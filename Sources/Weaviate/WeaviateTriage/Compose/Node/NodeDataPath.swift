@@ -15,9 +15,7 @@ extension ClusterChecks {
     }
     let wanted = durable.count == 1 ? durable.first?.target : nil
     let isSet = node.setting("PERSISTENCE_DATA_PATH") != nil
-    var values = ["path": [node.dataPath], "mounts": durable.map(\.target)]
-    if mount == nil { values["in-container"] = [node.dataPath] }
-    return CheckRule("compose/weaviate/data-path-not-on-volume").finding(
+    var finding = CheckRule("compose/weaviate/data-path-not-on-volume").finding(
       .warning, node.service,
       "Data is kept in \(node.dataPath)\(isSet ? "" : " (the default)"), which is not on a volume",
       proves: (mount?.kind == .tmpfs
@@ -29,8 +27,10 @@ extension ClusterChecks {
         node.setting("PERSISTENCE_DATA_PATH")?.evidence,
         durable.first.map { $0.origin.evidence(text: "volumes: \($0.target)") },
       ],
-      values: values,
+      values: ["path": [node.dataPath], "mounts": durable.map(\.target)],
       fixes: [wanted.flatMap { node.change("PERSISTENCE_DATA_PATH", to: $0) }])
+    if mount == nil { finding.dataInContainer = node.dataPath }
+    return finding
   }
 
   /// Whether a mount is probably a single file, such as `/etc/x.conf`.

@@ -1,37 +1,30 @@
 import Basics
-package import ComposeFile
-import Docker
-package import Findings
-package import StackModel
+import ComposeFile
+package import Docker
+import Findings
 
 /// The data of a running container that a new one, made from the present files, would not have.
-package struct ExposedData {
-  package let service: DeployedService
+package struct ExposedData: Sendable {
+  package let service: String
   /// The data folder in the running container, and in one that the files would make.
   package let path: String
-  let writtenPath: String
+  package let writtenPath: String
   /// The volume without a name that holds the data; nil if it lies in the container itself.
-  let anonymousMount: ContainerMount?
+  package let anonymousMount: ContainerMount?
   /// Whether the files have a volume or a host folder for the data already.
   package let isMountWritten: Bool
+  /// Whether the files show that the data is meant to be kept; false for a database without a mount.
+  package let isRisk: Bool
   /// The ids of the findings that show it.
   package let evidence: [String]
 
-  /// Nil if the data is safe, or if nothing shows that it is meant to be kept.
-  ///
-  /// With `includesUnmounted`, a database counts even if the files give it no mount at all.
-  package init?(
-    of service: DeployedService, in project: ComposeProject, _ findings: FindingSet,
-    includesUnmounted: Bool = false
+  /// Nil if the data is safe, or if it is no database's and nothing shows that it is to be kept.
+  init?(
+    at path: String, of service: DeployedService, in project: ComposeProject,
+    shownBy findings: [Finding]
   ) {
-    let own = findings.all.filter { finding in
-      finding.subject?.name == service.service
-        && (finding.values["in-container"] != nil || finding.id == "compose/data-mount-beside-path")
-    }
-    let found = own.lazy.compactMap { finding in finding.values["in-container"]?.first }.first
     guard let container = service.inspection, container.state.started != nil,
-      let written = project[service: service.service],
-      let path = service.dataFolder ?? found, path.hasPrefix("/"),
+      let written = project[service: service.service], path.hasPrefix("/"),
       !container.tmpfsPaths.contains(where: path.isWithin)
     else { return nil }
     let related = container.mounts.filter { mount in
@@ -49,25 +42,20 @@ package struct ExposedData {
     isMountWritten = [.volume, .bind].contains(target?.kind) && !isCovered
     let isStore =
       written.product?.isDatabase == true || written.commandWords.contains(["--appendonly", "yes"])
-    guard
-      isMountWritten || includesUnmounted && isStore && target == nil
-        || own.contains(where: { finding in finding.severity >= .warning })
-    else {
-      return nil
-    }
-    self.service = service
+    isRisk = isMountWritten || findings.contains { finding in finding.severity >= .warning }
+    guard isRisk || isStore && target == nil else { return nil }
+    self.service = service.service
     self.path = path
     anonymousMount = mount
-    evidence = own.map(\.id)
+    evidence = findings.map(\.id)
   }
 
   /// What is at stake, and what not to do.
   package var warning: String {
-    let name = service.service
     let place = anonymousMount == nil ? "not on a volume" : "on a volume without a name"
-    let start = "The data of \(name) in \(path) is \(place)."
+    let start = "The data of \(service) in \(path) is \(place)."
     return isMountWritten
-      ? "\(start) Do not recreate \(name) yet: the mount in the compose file does not have that data."
+      ? "\(start) Do not recreate \(service) yet: the mount in the compose file does not have that data."
       : "\(start) Do not just mount a volume there: a new container would start empty."
   }
 }
