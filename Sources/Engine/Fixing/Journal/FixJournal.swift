@@ -7,7 +7,7 @@ import Platform
 ///
 /// The records lie outside of the project, where no commit and no mount picks up their secrets.
 package struct FixJournal {
-  /// One attempt at a repair; the entries of earlier releases lack the optional fields.
+  /// One attempt at a repair.
   package struct Entry: Codable {
     package struct File: Codable {
       /// Absolute.
@@ -150,7 +150,7 @@ package struct FixJournal {
     let resolved = target.map(FolderProject.resolved)
     return names.filter { $0.hasSuffix(suffix) }.sorted(by: >).compactMap { name in
       let path = "\(folder)/\(name)"
-      let entry = Self.contents(path).flatMap { try? JSONDecoder().decode(Entry.self, from: $0) }
+      let entry = Self.contents(path).flatMap(Entry.init(stored:))
       guard let entry, target == nil || entry.folder == resolved || entry.project == target else {
         return nil
       }

@@ -17,13 +17,13 @@ struct UndoCommands {
       builds ? entry.commands : entry.commandsWithoutBuild ?? entry.commands
     }.distinct()
     guard let project = entries.first?.project,
-      entries.contains(where: { $0.targets?.isEmpty != true })
+      entries.contains(where: { $0.targets?.isEmpty == false })
     else { return }
     guard let site = Self.site(of: project, environment) else {
       warnings = ["Could not check the containers for files outside volumes, which would be lost."]
       return
     }
-    let targets = entries.flatMap { $0.targets ?? $0.formerTargets(among: site.containers) }
+    let targets = entries.flatMap { $0.targets ?? [] }
     let operations = targets.compactMap { $0.operation(among: site.containers) }
     var planned = Remedy(cause: "", title: "", steps: [Remedy.Step("Undo", operations: operations)])
     planned.isApplicable = true
@@ -57,16 +57,6 @@ struct UndoCommands {
       return nil
     }
     return try? ProjectSite(program.inspections(of: listed.map(\.name)), environment)
-  }
-}
-
-extension FixJournal.Entry {
-  /// The targets of an entry of an earlier release, which stored only the commands.
-  fileprivate func formerTargets(among containers: [ContainerInspection]) -> [Target] {
-    let words = Set(commands.flatMap { $0.split(separator: " ") }.map(String.init))
-    return words.intersection(containers.map(\.service)).sorted().map { service in
-      Target(service: service, isRecreated: words.contains("up"), providers: [])
-    }
   }
 }
 

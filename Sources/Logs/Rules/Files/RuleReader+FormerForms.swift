@@ -93,12 +93,10 @@ extension RuleReader {
 }
 
 extension Rule {
-  /// The setting of `raises`, or that of its former form.
+  /// The setting at the start of `fix`, as in `Raise POOL_SIZE`, for a rule without `raises`.
   ///
-  /// Files of earlier releases name it at the start of `fix`: `Raise OLLAMA_LOAD_TIMEOUT.` A plain
-  /// word there is no setting.
-  package var settingToRaise: String? {
-    if let raises { return raises }
+  /// A plain word there is no setting.
+  var settingNamedInFix: String? {
     guard [nil, .limitReached].contains(failureClass), let fix, fix.hasPrefix("Raise ") else {
       return nil
     }

@@ -92,6 +92,7 @@ struct RuleReader {
 
   mutating func add(_ rule: consuming Rule) {
     guard !rule.match.isEmpty else { return }
+    if rule.settingToRaise == nil { rule.settingToRaise = rule.settingNamedInFix }
     switch rule.role {
     case .signature: signatures.append(rule)
     case .fileError: fileErrors.append(rule)
@@ -113,7 +114,7 @@ struct RuleReader {
     case .check: rule.check = sentence(node, "check", "how to find the cause")
     case .states: rule.statement = statement(node)
     case .usualFix: rule.isFixUsual = flag(node, key.rawValue)
-    case .raises: rule.raises = text(node, "raises")
+    case .raises: rule.settingToRaise = text(node, "raises")
     case .mode:
       rule.mode = text(node, "mode")
       if !["go-rwx", "o-rwx", "go-w", "o-w"].contains(rule.mode) {

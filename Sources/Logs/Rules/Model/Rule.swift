@@ -108,7 +108,7 @@ package struct Rule: Sendable {
   /// Whether the fix is the usual guess for its class, which the stack at hand may rule out.
   package var isFixUsual = false
   /// The setting that holds the limit which the line reports as reached.
-  package var raises: String?
+  package var settingToRaise: String?
   /// The change of mode that the program demands for the object, as chmod takes it: `go-rwx`.
   package var mode: String?
   package var statement: RuleStatement?

@@ -107,6 +107,18 @@ struct FixJournalTests {
     #expect(text == (agrees ? "old" : "new"))
   }
 
+  @Test(arguments: [("", true), (#", "targets": []"#, false)])
+  func aRecordWithoutTargetsGetsThemFromItsCommands(targets: String, isRecreated: Bool) throws {
+    try folder.write(
+      "logtriage/undo/1700000000000000.json",
+      """
+      {"project": "shop", "folder": "/shop", "files": [],
+       "commands": ["docker compose up -d db"]\(targets)}
+      """)
+    let found = try #require(journal.records(of: "shop").first?.entry.targets)
+    #expect(found.contains { $0.service == "db" && $0.isRecreated } == isRecreated)
+  }
+
   @Test func noUndoRunsBesideARepair() throws {
     try edit("old", "new")
     withExtendedLifetime(try journal.lock("/shop")) { _ = try? journal.undo("shop") }
