@@ -47,7 +47,7 @@ package struct PackagePins {
       "\(isPinned ? "Keep" : byHand) \(what) until the code is adapted")
     correction.files = isPinned ? files.mapValues { text in Array(text.utf8) } : [:]
     correction.note =
-      updates.contains { update in update.installer?.isOfSystem == true }
+      updates.contains { update in update.installer?.isSystemPackageManager == true }
       ? "An older version lacks later security fixes, and the distribution may no longer offer it."
       : "An older version lacks later security fixes."
     if hasDataMount {
@@ -64,7 +64,9 @@ package struct PackagePins {
     var correction = FileCorrection("Raise \(name) to \(version) at \(place)")
     var files: [String: String] = [:]
     let installer = Installer.all.first { installer in
-      guard !installer.isOfSystem, let own = installer.packageName(in: name) else { return false }
+      guard !installer.isSystemPackageManager, let own = installer.packageName(in: name) else {
+        return false
+      }
       let wanted = PackageUpdate(own, from: version, to: version, installer: installer.name)
       return pin(wanted, in: &files, mayAdd: false)
     }
@@ -83,7 +85,7 @@ package struct PackagePins {
   /// A package of the system may be a server that keeps its data in a mount.
   private func mayHaveMigrated(_ update: PackageUpdate) -> Bool {
     guard let installer = update.installer else { return false }
-    return installer.isOfSystem
+    return installer.isSystemPackageManager
       ? hasDataMount : mayHoldData && installer[.migrating].contains(update.name)
   }
 

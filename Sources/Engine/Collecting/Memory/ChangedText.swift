@@ -24,7 +24,7 @@ struct ChangedText {
   }
 
   /// Whether only blanks and one bracket, quote or separator differ.
-  var isOfSyntax: Bool {
+  var isSyntaxOnly: Bool {
     let texts = [former, present].map { $0.filter { !$0.isWhitespace } }
       .sorted { $0.count < $1.count }
     let rest = texts[1].dropFirst(zip(texts[0], texts[1]).prefix { $0 == $1 }.count)

@@ -180,7 +180,7 @@ final class FileComparison {
 
   /// A respelling alone proves nothing, since the user may have corrected the former text.
   private func mistake(in text: ChangedText) -> Difference.Mistake? {
-    guard let (old, new) = text.spellings else { return text.isOfSyntax ? .syntax : nil }
+    guard let (old, new) = text.spellings else { return text.isSyntaxOnly ? .syntax : nil }
     let isProven =
       old.lowercased() != new.lowercased() && wordCounts[old.lowercased()] != nil
       && wordCounts[new.lowercased()] == 1

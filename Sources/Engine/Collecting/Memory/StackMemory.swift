@@ -80,7 +80,7 @@ struct StackMemory: Sendable {
     difference.changes = Array(difference.changes.prefix(Self.maxChanges))
     if !difference.changes.isEmpty {
       markOwnEdits(OwnEdits(in: survey.folder.path, environment: survey.source.environment))
-      for index in services.indices { removeAnnounced(from: &services[index]) }
+      for index in services.indices { removeExpectedRejections(from: &services[index]) }
       noteSuccesses(among: services)
       for service in services { noteFormerState(of: service) }
       difference.jobs = services.filter { $0.mayBeJob(by: goodState(of: $0)) }.map(\.name)
@@ -171,9 +171,10 @@ struct StackMemory: Sendable {
     }
     for file in service.files where good.files[file.path] != nil {
       // A compose file also has the settings of the other services.
-      let isOfOthers =
+      let affectsOnlyOtherServices =
         file.role == .settings && !changed.isEmpty && !changed.map(\.name).contains(file.path)
-      let isEdited = good.files[file.path] != service.state.files[file.path] && !isOfOthers
+      let isEdited =
+        good.files[file.path] != service.state.files[file.path] && !affectsOnlyOtherServices
       editedFiles[service.name, default: [:]][file.path] = isEdited
     }
   }
@@ -214,15 +215,15 @@ struct StackMemory: Sendable {
     }
   }
 
-  /// Takes the refusals that a change asks for out of a service's log, and notes them.
-  private mutating func removeAnnounced(from service: inout PresentService) {
+  /// Removes the rejections that a change was meant to cause from a service's log, and records them.
+  private mutating func removeExpectedRejections(from service: inout PresentService) {
     for (index, change) in difference.changes.enumerated() where change.shown.workedUntil != nil {
-      guard let announcement = Announcement(of: change, in: service.log) else { continue }
-      let times = Set(announcement.lines.map(\.time))
-      let kinds = Set(announcement.lines.map(\.kind))
+      guard let rejections = ExpectedRejections(of: change, in: service.log) else { continue }
+      let times = Set(rejections.lines.map(\.time))
+      let kinds = Set(rejections.lines.map(\.kind))
       service.log.removeAll { times.contains($0.time) && kinds.contains($0.kind) && !$0.isSuccess }
-      let samples = announcement.lines.filter { $0.status == nil }.distinct(by: \.kind).prefix(16)
-      difference.changes[index].shown.newStatus = announcement.status
+      let samples = rejections.lines.filter { $0.status == nil }.distinct(by: \.kind).prefix(16)
+      difference.changes[index].shown.newStatus = rejections.status
       difference.announced = (difference.announced ?? [:]).merging(
         [service.name: samples.map(\.text)], uniquingKeysWith: +)
     }

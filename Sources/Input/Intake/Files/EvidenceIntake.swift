@@ -186,16 +186,17 @@ package struct EvidenceIntake {
     let logCount = files.count(where: \.kind.isLog)
     let letters = looseLogs.filter { index in
       let file = files[index]
-      guard logCount > 1, file.entry.size <= Letter.maxBytes,
-        let (bytes, isCut) = try? file.contents(limit: Letter.maxBytes), !isCut
+      guard logCount > 1, file.entry.size <= CoverNoteDetector.maxBytes,
+        let (bytes, isCut) = try? file.contents(limit: CoverNoteDetector.maxBytes), !isCut
       else { return false }
-      return Letter.matches(name: file.path.lastPathPart ?? "", bytes)
+      return CoverNoteDetector.matches(name: file.path.lastPathPart ?? "", bytes)
     }
     guard letters.count < logCount else { return }
     for index in letters {
-      files[index].kind = .other(why: Letter.reason)
+      files[index].kind = .other(why: CoverNoteDetector.reason)
       refused.append(
-        Self.unused(files[index].path, "other", Letter.reason, bytes: files[index].entry.size))
+        Self.unused(
+          files[index].path, "other", CoverNoteDetector.reason, bytes: files[index].entry.size))
     }
   }
 

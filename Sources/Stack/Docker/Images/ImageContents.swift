@@ -140,7 +140,7 @@ package struct ImageContents: Codable, Equatable, Sendable {
     guard values.count == 3, add(values[0].first, values[1].first, by: installer) else { return }
     // A system lists the needed packages in one line, and Python has a line for each.
     let needed =
-      installer.isOfSystem
+      installer.isSystemPackageManager
       ? values[2].flatMap { line in line.split(separator: " ").map(String.init) } : values[2]
     note(values[0].first, needs: needed, by: installer)
   }

@@ -32,7 +32,7 @@ package struct Installer: Sendable {
   package subscript(key: Key) -> [String] { row[key.rawValue]?.texts ?? [] }
 
   /// Whether it installs the packages of the system, and not those of a language.
-  package var isOfSystem: Bool { self[.language].isEmpty }
+  package var isSystemPackageManager: Bool { self[.language].isEmpty }
 
   /// The name with which a requirement begins: `passlib` for `Passlib[bcrypt]>=1.7`.
   package func packageName(in text: some StringProtocol) -> String? {

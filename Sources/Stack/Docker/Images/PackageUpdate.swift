@@ -36,7 +36,7 @@ package struct PackageUpdate: Codable, Hashable, Sendable {
     (one.rank, one.sharedNumbers, one.name) < (other.rank, other.sharedNumbers, other.name)
   }
 
-  private var rank: Int { changesSeries ? 0 : installer?.isOfSystem == false ? 1 : 2 }
+  private var rank: Int { changesSeries ? 0 : installer?.isSystemPackageManager == false ? 1 : 2 }
 
   /// A leading 0 does not count, since such a package breaks with its second number.
   private var sharedNumbers: Int {

@@ -16,7 +16,7 @@ extension ClusterRepair {
       guard problem != nil || crash != nil else { continue }
       for line in (try? logs(of: [node], "--tail", "10")) ?? [] { host.log("  \(line)") }
       throw RepairError.failed(
-        "\(node.service) \(crash ?? "is not \(state) after \(Int(options.timeout ?? Self.patience)) s"); "
+        "\(node.service) \(crash ?? "is not \(state) after \(Int(options.timeout ?? Self.defaultStallTimeout)) s"); "
           + "its last lines are above",
         next: "If they repeat \"\(Self.joinAttempt)\", run `\(command("readdress --yes"))`; "
           + "otherwise run `logtriage` to see why")

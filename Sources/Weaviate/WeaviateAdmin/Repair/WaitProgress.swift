@@ -34,7 +34,7 @@ struct WaitProgress {
 
 extension ClusterRepair {
   /// The seconds for which a wait goes on without progress, unless the user gives a timeout.
-  static let patience: Double = 600
+  static let defaultStallTimeout: Double = 600
 
   /// Repeats a test until it finds no problem; returns the last problem when the time is up.
   func poll(for seconds: Double? = nil, _ problem: () throws -> String?) throws -> String? {
@@ -50,9 +50,9 @@ extension ClusterRepair {
     while let found = try pending() {
       guard !host.isInterrupted else { throw RepairError.interrupted }
       progress.note(found.count, at: host.now)
-      // Replicas fill in bursts, so work that has advanced gets the whole patience.
+      // Replicas fill in bursts, so work that has advanced gets the full timeout.
       let idle: Double =
-        (progress.secondsLeft == nil ? seconds : nil) ?? options.timeout ?? Self.patience
+        (progress.secondsLeft == nil ? seconds : nil) ?? options.timeout ?? Self.defaultStallTimeout
       guard host.now < min(progress.lastMove + idle, start + timeout) else { return found.phrase }
       if host.now >= nextMessage {
         let minutes: Int? = progress.secondsLeft.map { Int(min($0 / 60, 1e6)) + 1 }

@@ -62,7 +62,7 @@ enum ClusterErrors {
 
   /// The findings without the loss of a node whose old data a repair opened after its empty start.
   ///
-  /// The events show that where the journal is missing, as in bundles of older releases.
+  /// The events show that where a bundle has no journal.
   static func withoutDataSetAside(_ findings: FindingSet, _ engine: EngineRecords) -> FindingSet {
     FindingSet(
       findings.all.filter { finding in
@@ -89,14 +89,14 @@ enum ClusterErrors {
       ["start", "die"].contains(event.action) && Product.family(ofImage: event.image) == "weaviate"
         && event.isAfter(second: dataSince[event.service])
     }
-    func isOfEarlierData(_ finding: Finding) -> Bool {
+    func predatesCurrentData(_ finding: Finding) -> Bool {
       guard finding.id == "container/image-downgraded", let service = finding.service,
         dataSince[service] != nil
       else { return false }
       return !runs.contains { $0.service == service && $0.image == finding.fixes.first?.value }
     }
     let kept = findings.all.filter {
-      !isDowngradeOnEmptyVolume($0, findings) && !isOfEarlierData($0)
+      !isDowngradeOnEmptyVolume($0, findings) && !predatesCurrentData($0)
     }
     return FindingSet(kept + revertedDowngrades(among: runs, engine))
   }

@@ -119,7 +119,7 @@ struct ClusterPlan {
   // MARK: Starts
 
   /// The start of a project without containers, whose volumes may belong to an open repair.
-  func lookingFirst(_ remedy: Remedy) -> Remedy {
+  func requiringInspectionBeforeStart(_ remedy: Remedy) -> Remedy {
     var remedy = remedy
     let create: String? = ShellWord.line(base.stack.compose + ["create"])
     guard remedy.cause == "compose/not-started" else {

@@ -88,7 +88,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     responses.removeAll(where: \.isRecord)
     repair = RepairEvidence(records)
     let inspections = evidence.engine.inspections.values
-    // Bundles of older releases have what such nodes answer to plain requests.
+    // What such nodes answer to plain HTTP requests says nothing about their state.
     let secure = inspections.filter { $0.isWeaviate && $0.servesOnlyTLS }.map(\.service)
     responses.removeAll { secure.contains($0.service) && [0, 400].contains($0.status) }
     otherProjects = OtherClusters.services(
@@ -308,7 +308,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   package func startingNodes(in remedy: Remedy, _ base: EvidenceBase) -> Remedy {
     let plan = ClusterPlan(base, layout)
     if base.findings.contains(OldDataFindings.unreadID), repair?.causeID == nil {
-      return plan.lookingFirst(remedy)
+      return plan.requiringInspectionBeforeStart(remedy)
     }
     var result = plan.keepingAddresses(remedy) ?? starts.ordered(remedy)
     let schema: [CollectionSchema] = reading.cluster.views.flatMap { $0.localSchema ?? [] }

@@ -208,10 +208,10 @@ private struct Permission {
   var phrase: String { collection.map { "\(action) on \($0)" } ?? String(action) }
 
   /// The API knows one action for backups, whichever a refusal names.
-  private var isOfBackups: Bool { domain == "backups" }
+  private var concernsBackups: Bool { domain == "backups" }
 
   /// What the request allows besides, as the end of a sentence.
-  var excess: String { isOfBackups ? ", which also allows restores" : "" }
+  var excess: String { concernsBackups ? ", which also allows restores" : "" }
 
   /// The body of the narrowest `add-permissions` that allows this; nil for other kinds of permission.
   var requestBody: String? {
@@ -219,7 +219,7 @@ private struct Permission {
     let limit: String? =
       Self.tenantDomains.contains(domain) ? tenant.map { #", "tenant": "\#($0)""# } : nil
     let scope = #"{"collection": "\#(collection)"\#(limit ?? "")}"#
-    let granted: Substring = isOfBackups ? "manage_backups" : action
+    let granted: Substring = concernsBackups ? "manage_backups" : action
     return #"{"permissions": [{"action": "\#(granted)", "\#(domain)": \#(scope)}]}"#
   }
 }

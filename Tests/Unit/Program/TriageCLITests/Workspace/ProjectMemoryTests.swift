@@ -132,7 +132,7 @@ struct ProjectMemoryTests {
     var shown = RecentChange(service: "api", kind: .file, name: "a.conf", time: time(100))
     shown.lines = [.init(number: 1, isAdded: isAdded, text: text)]
     let lines = requests("/a", status, at: 100..<105) + requests("/b", others, at: 105..<110)
-    let found = Announcement(of: .init(shown, effective: time(100)), in: lines)
+    let found = ExpectedRejections(of: .init(shown, effective: time(100)), in: lines)
     #expect((found != nil) == isAnnounced)
   }
 

@@ -2,8 +2,8 @@ import BuiltInPatterns
 import Basics
 import LogStream
 
-/// Recognises what a person wrote beside the logs of a bundle: its words are about errors, too.
-enum Letter {
+/// Recognises a cover note among the logs of a bundle, so that the errors it mentions do not count.
+enum CoverNoteDetector {
   static let reason = "a note that a person wrote, not a log"
 
   /// Words of a file's name that announce a text for people.
@@ -11,10 +11,10 @@ enum Letter {
   /// Words by which people greet, ask and speak of themselves; programs use one of them at most.
   private static let personalWords = Set(BuiltInPatterns.words("letter/personal-words"))
   private static let minPersonalWords = 2
-  /// Nobody writes a longer one, in bytes.
+  /// A longer file is not taken for a note.
   static let maxBytes = 16 << 10
 
-  /// Whether a whole file is one; it may quote lines of a log, but most of its lines are none.
+  /// Whether a whole file is a note; it may quote log lines, but must be mostly prose.
   static func matches(name: String, _ bytes: [UInt8]) -> Bool {
     let nameWords = LogOwners.words(of: name)
     guard Set(nameWords).isDisjoint(with: ["log", "out", "err", "stdout", "stderr"]) else {

@@ -2,13 +2,13 @@ import Failures
 import Findings
 import Intake
 
-/// The refusals that a change asks for in its own words, while the service serves other requests.
-struct Announcement {
+/// Responses such as 401, 403 or 429 that a change was meant to cause, while other requests succeed.
+struct ExpectedRejections {
   let status: Int
   /// The refused requests, and the lines that the program logs with each of them.
   let lines: [TailLine]
 
-  /// The beginnings of words with which a setting asks for a status.
+  /// The prefixes of the setting names that cause each status.
   private static let keywords: [Int: [String]] = [
     401: ["auth", "basicauth"], 403: ["deny"], 429: ["limit", "ratelimit", "throttl"],
   ]
