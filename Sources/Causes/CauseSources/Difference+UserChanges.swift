@@ -7,7 +7,7 @@ package import StackModel
 extension Difference {
   /// The services that run to an end, by their good states or by the files.
   func jobs(in model: Stack) -> Set<String> {
-    // Earlier releases did not note the jobs, so only what is set up like a server is none.
+    // If the jobs were not recorded, any service that is not set up like a server may be one.
     let possible = model.services.filter {
       $0.likelyPorts.isEmpty && !["always", "unless-stopped"].contains($0.restart?.value)
     }

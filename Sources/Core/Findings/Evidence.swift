@@ -14,7 +14,7 @@ package struct Evidence: Hashable, Sendable, Codable {
   package var text: String
   /// The context lines, if they were requested.
   package var around: LinesAround?
-  /// The group of the error that its record reports; what earlier releases stored lacks it.
+  /// The group of the error that its record reports; nil if unknown.
   package var errorKey: ErrorGroup.Key?
 
   package static let maxTextLength = 400

@@ -6,7 +6,7 @@ package struct Mentions: Codable, Equatable, Sendable {
   ///
   /// Nil above `maxNames`, so that the result does not depend on the merge order.
   package private(set) var last: [String: Int64]? = [:]
-  /// The first time by name; nil like `last`, and in what older releases have stored.
+  /// The first time by name; nil like `last`, or if unknown.
   package private(set) var first: [String: Int64]? = [:]
 
   static let maxNames = 4096

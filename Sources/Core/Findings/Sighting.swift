@@ -40,7 +40,7 @@ package struct Sighting: Equatable, Sendable, Codable {
   package var fact: Fact?
   /// A cause that the logs or the engine showed; it counts only where they no longer show one.
   package var loggedCause: Fact?
-  /// The size that an earlier release has stated, which kept no counts to compute it from.
+  /// The size in words, for an incident whose counts were not kept.
   package var statedSize: [String]?
   package var statedFailures: Int?
 
@@ -60,7 +60,7 @@ package struct Sighting: Equatable, Sendable, Codable {
 
   /// Whether a line is of the same error group.
   ///
-  /// A message of the engine, or a line that an earlier release stored, has only its letters.
+  /// A line without a key, such as a message of the engine, is compared by its letters.
   package func hasError(of other: Evidence?) -> Bool {
     if let own = line?.errorKey, let other = other?.errorKey { return own == other }
     guard let own = line?.text.filter(\.isLetter), let other = other?.text.filter(\.isLetter)

@@ -100,7 +100,7 @@ package struct Difference: Codable, Equatable, Sendable {
   package var announced: [String: [String]]?
   /// By service, one of each kind of complaint that it also logged in its good state.
   package var usualComplaints: [String: [String]]?
-  /// The services that showed work in their good state; nil in a bundle of an earlier release.
+  /// The services that showed work in their good state; nil if unknown.
   package var provenServices: [String]?
   /// The services that ran to an end while they worked, or may have.
   package var jobs: [String]?

@@ -24,7 +24,7 @@ package struct Workspace: Codable, Equatable, Sendable {
     package var saved: Timestamp
     /// Whether a repair has saved it, and made the running program read it.
     package var isReloaded: Bool?
-    /// The lines that git showed as changed, in a bundle of a version without `difference`.
+    /// The lines that git showed as changed, in a bundle without `difference`.
     package var lines: [RecentChange.Line]?
     /// The commit of those lines; nil if they are not committed.
     package var commit: String?
@@ -82,7 +82,7 @@ package struct Workspace: Codable, Equatable, Sendable {
     /// For a build or a failed import: the manifests, and a file of each own module that it misses.
     package var manifests: [Manifest]?
     package var modules: [String]?
-    /// Only in a bundle of an earlier version; `excerpts` has these lines now.
+    /// The source lines that have the words of an error, in a bundle without `excerpts`.
     package var messages: [Message]?
     /// What its failed container has at the path that its error is about, a sentence each.
     package var containerPaths: [String]?
@@ -146,9 +146,9 @@ package struct Workspace: Codable, Equatable, Sendable {
   package var portHolders: [String: Holder] = [:]
   package var nameHolders: [String: Holder] = [:]
   package var difference: Difference?
-  /// The past incidents, in a bundle of a version without `history.json`.
+  /// The past incidents, in a bundle without `history.json`.
   package var history: [IncidentRecord]?
-  /// Nil in a bundle of an earlier version.
+  /// Where the stack runs; nil if that has to be inferred from the containers.
   package var site: Site?
   /// In a bundle: the lines of source files that the briefing has quoted, by file.
   package var excerpts: [String: [Briefing.Line]]?

@@ -19,7 +19,7 @@ package enum TestResult: Equatable, Sendable {
     case notLoaded = "its shard is not loaded"
     case unprovenKind = "no test is proven for this kind of index"
     case unfiltered = "a filter misses stored objects"
-    /// Only older releases, which went by counts, gave this reason and the next.
+    /// This reason and the next occur only in saved results of a test by counts.
     case incomplete = "its slices do not add up to all objects"
     case miscounted = "a filter does not count the stored objects"
     case sharedCodes = "this release mixes up compressed vectors"

@@ -182,7 +182,7 @@ struct ChangeFacts {
 
   /// Whether the work that now fails, at the root or else at its clients, has succeeded with it.
   var hasSucceeded: Bool {
-    // Earlier releases noted only whether the changed service had worked at all.
+    // Without a result for each service, it counts whether the changed one has worked at all.
     guard let succeeded = change.succeeded else { return shown.hasWorkedSince }
     if let own = succeeded[failure.root] { return own }
     let ofClients = succeeded.filter { failure.clients.contains($0.key) }.values

@@ -22,7 +22,7 @@ extension Activity {
     /// The records by the index of their level in `levelNames`.
     var levels = SIMD8<Int>()
     var records = 0
-    /// The latest time of a numbered record; nil in what earlier releases stored.
+    /// The latest time of a numbered record; nil if unknown.
     var lastActive: Timestamp?
     var exits: [Exit] = []
 

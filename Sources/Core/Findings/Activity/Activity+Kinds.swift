@@ -115,7 +115,7 @@ extension Activity {
     /// The responses with a status below 400, and those of them that are no redirect.
     package private(set) var successes: Int = 0
     package private(set) var pages: Int = 0
-    /// Nil without a success, and in what earlier releases stored.
+    /// Nil if no success is known.
     package private(set) var lastSuccess: Occurrence?
     /// The server errors, the other errors, and the redirects.
     package private(set) var failures = Bursts()
@@ -125,7 +125,7 @@ extension Activity {
     package private(set) var abandoned: Bursts?
     /// Nil if the log tells no durations.
     package private(set) var timing: Timing?
-    /// Nil in what earlier releases stored.
+    /// Nil if nothing is known about its use.
     package internal(set) var usage: RouteUsage?
 
     private static let maxBursts = 8

@@ -4,7 +4,7 @@ extension Activity {
     /// The hash of its route.
     package var kind: UInt64
     package var status: Int
-    /// The number of its record; 0 in parts of earlier releases.
+    /// The number of its record.
     package var record: Int
     package var time: Timestamp?
 
@@ -24,7 +24,7 @@ extension Activity {
     private var probeWindow = RecentItems<Request>()
     /// Successes are kept once more, so that no failures or refusals push them out.
     private var successWindow = RecentItems<Request>()
-    /// Whether lines were skipped: `--grep` does so, and earlier releases did in parts of long logs.
+    /// Whether lines were skipped, as with `--grep`.
     package private(set) var hasGaps: Bool = false
     /// The last line with a server error, and the last with any other error.
     package private(set) var lastFailure: Evidence?

@@ -7,19 +7,19 @@ package struct Activity: Equatable, Sendable, Codable {
   package var intervals: IntervalCounts = IntervalCounts()
   /// The requests with a server error, on any route.
   package internal(set) var failures = Bursts()
-  /// The same by time, route and status; nil for none, and in what earlier releases stored.
+  /// The same by time, route and status; nil if none is known.
   package internal(set) var failureCells: FailureCells?
   /// The times whose lines were deleted or forgotten, so that their silence means nothing; nil for none.
   package var lostPeriods: [ClosedRange<Timestamp>]?
   /// The requests with any other status.
   package internal(set) var answered: Int = 0
-  /// The work that has succeeded, without probes; nil for none, and in what earlier releases stored.
+  /// The work that has succeeded, without probes; nil if none is known.
   package private(set) var served: Int?
   package private(set) var servedSpread: RequestSpread?
   package var lastRequests: LastRequests = LastRequests()
   /// The durations of all work, whatever its route; nil if the log tells none.
   package private(set) var timing: Timing?
-  /// Answered probes end no gap; nil without work, and in what earlier releases stored.
+  /// Answered probes end no gap; nil if no work is known.
   package private(set) var gaps: WorkGaps?
   /// Whether it joins logs that ran side by side, so that their order is not that of time.
   package var hasReplicas: Bool = false
@@ -28,9 +28,9 @@ package struct Activity: Equatable, Sendable, Codable {
   package var lines: LineKinds = LineKinds()
   var extent = Extent()
   private var routeTable = KindTable<Route>()
-  /// Nil without errors, and in what earlier releases stored.
+  /// Nil if no error is known.
   var errorGroups: ErrorGroups?
-  /// Nil without any, and in what earlier releases stored.
+  /// Nil if none is known.
   private var other: OtherWork?
 
   /// The largest outages of a service that a report can tell.

@@ -50,7 +50,7 @@ extension ErrorGroup.Key {
     return hash == other.hash || hash == other.family || family == other.hash
   }
 
-  // Keys that earlier releases stored have no family, and equal those of today.
+  // The family is optional, so it is no part of a key's identity.
   package static func == (left: Self, right: Self) -> Bool {
     left.hash == right.hash && left.isWarning == right.isWarning
   }

@@ -30,7 +30,7 @@ package struct ErrorGroup: Equatable, Sendable, Codable {
   /// Whether a rule knows that record, and not as trouble.
   package let isHarmless: Bool
   package internal(set) var bursts: Bursts = Bursts()
-  /// Nil for a single burst, and in what earlier releases stored.
+  /// Nil if only the first burst has a sample.
   var laterInstances: [Instance]?
 
   package init(_ key: Key, _ error: LoggedError, sample: Evidence, isHarmless: Bool = false) {

@@ -16,7 +16,7 @@ package struct LineSample: Equatable, Sendable, Codable {
   package var recordLevel: LineLevel = .unknown
   /// The level that its words name where its header has none; only the first of a kind has it.
   package var namedLevel: LineLevel?
-  /// The group of the error or warning that it reports; parts of earlier releases lack it.
+  /// The group of the error or warning that it reports; nil if unknown.
   package var errorKey: ErrorGroup.Key?
   /// Whether a rule knows it, and not as trouble.
   package var isHarmless: Bool = false

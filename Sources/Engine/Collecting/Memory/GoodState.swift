@@ -19,7 +19,7 @@ struct GoodState: Codable, Equatable, Sendable {
   var lastSeen: Timestamp
   /// Whether the service has shown work, and not merely no fault.
   var isProven: Bool
-  /// Whether it had run to its end, as a job does; nil in a state of an earlier release.
+  /// Whether it had run to its end, as a job does; nil if unknown.
   var hasEnded: Bool?
   /// For each service that was seen to fail since, the changes that the stack had at that time.
   var failures: [String: Set<UInt64>]?

@@ -6,7 +6,7 @@ import Redaction
 
 /// One request, job or task that failed before a change.
 ///
-/// It is stored between commands, and records of earlier releases lack the optional fields.
+/// It is stored between commands, so a new field must be optional.
 struct FailedItem: Codable {
   /// What an error has interrupted, if the log names no failed request or job.
   enum Scope: String, Codable {

@@ -9,7 +9,7 @@ struct NotifierState: Codable, Equatable {
   var announced: [String: [String]] = [:]
   /// The messages that are not delivered yet, the oldest first.
   var unsent: [String] = []
-  /// What those incidents are about; nil in the file of an earlier release.
+  /// What those incidents are about; nil if unknown.
   var openings: [String: IncidentTracker.Opening]?
 
   /// The file of the watches with these containers and this command; nil without a home folder.

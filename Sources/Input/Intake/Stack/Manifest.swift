@@ -18,7 +18,7 @@ package struct Manifest: Codable, Equatable, Sendable {
   package var isBuilt: Bool = false
   /// Whether the Dockerfile leaves out the packages for development.
   package var omitsDevelopment: Bool = false
-  /// Nil in a bundle of an earlier version.
+  /// When the file was saved; nil if unknown.
   package var saved: Timestamp?
 
   private static let maxLines = 1000

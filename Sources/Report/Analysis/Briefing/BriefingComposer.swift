@@ -56,7 +56,7 @@ struct BriefingComposer {
 
   /// `budget` is the room for excerpts in bytes.
   func forModel(budget: Int, requests: [String]) -> UnredactedBriefing {
-    // A bundle of an earlier release may hold more of a file than its ticket would quote today.
+    // A bundle may hold more of a file than a ticket may quote.
     if !search.project.keptLines.isEmpty { quoting.errorLines = errorLines }
     let retrieved = RetrievedExcerpts(for: first, others: others, search.project, quoting)
     let roomForNames = min(budget / 10, 4000)

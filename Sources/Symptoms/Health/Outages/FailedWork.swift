@@ -22,7 +22,7 @@ struct FailedWork: Equatable {
         route: name, isGatewayError: ResponseKind(status: cell.status).isOfGateway,
         failures: cell.failures)
     }
-    // The old outages of a long log have lost their cells, and parts of earlier releases have none.
+    // The old outages of a long log have lost their cells.
     let ofRoutes = activity.routes.flatMap { route in
       route.failures.kept.filter(isWithin).map { run in
         FailedWork(route: route.text, isGatewayError: false, failures: run)

@@ -25,7 +25,7 @@ package struct FormerFailures: Equatable, Sendable, Codable {
   package var rate: FailureRate = .always
   /// The ids of the series of lines that went on beside the errors.
   var otherWork: [UInt64] = []
-  /// The ids of those that errors had replaced in the end; records of earlier releases lack them.
+  /// The ids of those that errors had replaced in the end; nil if unknown.
   var replacedWork: [UInt64]?
 
   /// Work of which only the failure is known.

@@ -6,7 +6,7 @@ enum IndexChecks {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     cluster.views.flatMap { view -> [Finding] in
       guard var open = view.indexes?.filter({ $0.result != .passed }) else { return [] }
-      // The tests of older releases did not see a queue.
+      // Objects that still wait in the indexing queue are no gap.
       let queued = (view.nodes ?? []).flatMap { $0.shards ?? [] }.filter(\.isIndexing)
       for index in open.indices
       where open[index].isGap && queued.contains(where: open[index].isAbout) {

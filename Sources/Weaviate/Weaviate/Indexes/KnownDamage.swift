@@ -35,7 +35,7 @@ package struct KnownDamage: Equatable, Sendable {
 
   package var isSuspected: Bool { !suspected.isEmpty }
   package var isOpen: Bool { isSuspected || !gaps.isEmpty || !overwritten.isEmpty }
-  /// Whether it has the readings of a test; the records of older releases have none.
+  /// Whether it has the readings of a test.
   package var hasReadings: Bool { progressRun != nil }
   /// The time, in seconds since 1970, before which every kill is noted or ruled out.
   package var accountedUntil: Int { max(runAfterKill ?? 0, passedRun ?? 0) }
@@ -53,7 +53,7 @@ package struct KnownDamage: Equatable, Sendable {
 
   /// Notes the signs of an unclean end; they stay in a log after the test of that run has passed.
   package mutating func noteKill(before run: Int) {
-    // The tests of older releases also passed kinds of index for which they prove nothing.
+    // A pass without readings may cover kinds of index for which the test proves nothing.
     let isNew: Bool = passedRun == run ? !hasReadings : runAfterKill != run
     if isNew { suspected = [Self.allIndexes] }
     runAfterKill = run

@@ -19,7 +19,7 @@ package struct SavedResponse: Sendable {
     case recount(String, isOwn: Bool)
     /// The `ReplicaComparison` of a collection; no object is saved.
     case comparison(String)
-    /// What older releases saved instead: how many objects all nodes list alike.
+    /// How many objects all nodes list alike; it is read only where there is no comparison.
     case equalObjects(String)
     /// The id of one stored object of a collection, without its properties (GraphQL Get).
     case firstObject(String)

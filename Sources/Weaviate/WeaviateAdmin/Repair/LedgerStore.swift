@@ -26,7 +26,7 @@ struct LedgerStore: Sendable {
     let inVolume = Set(try run("ls").lines)
     var count = 0
     while try synchronize("\(count + 1)", inVolume) { count += 1 }
-    // Older releases copied without a ledger.
+    // If the journal shows a copy that no ledger recorded, the new ledger is incomplete.
     if try !synchronize("state", inVolume) {
       try store(journal.read.isEmpty ? "whole" : "partial", as: "state")
     }

@@ -74,7 +74,7 @@ package struct RepairJournal: Equatable, Sendable {
   package var voters: [String] = []
   /// Whether separate clusters had a collection of the same name.
   package var isShared = false
-  /// When the repair was finished, in seconds since 1970; nil in journals of older releases.
+  /// When the repair was finished, in seconds since 1970; nil if it is open or the time is unknown.
   package var ended: Int?
   /// The path of the script that restores the snapshot from before the repair.
   var restoreScript: String?

@@ -10,7 +10,7 @@ package enum RepairMark {
   /// The journal without its inventory, which is small enough for every report to read.
   package static let progress: String = "\(folder)/progress.json"
 
-  /// What to say of old data that an older release has left; `recover` is that command for the stack.
+  /// The warning about old data without a mark; `recover` is that command for the stack.
   package static func warning(
     aboutUnmarked services: [String], among all: [String], recover: String
   )

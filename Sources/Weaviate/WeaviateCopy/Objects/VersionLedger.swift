@@ -22,7 +22,7 @@ package final class VersionLedger: Sendable {
     var partCount: Int = 0
     /// By partition, the number of each part with its range of ids.
     var parts: [String: [(number: Int, ids: ClosedRange<String>)]] = [:]
-    /// The entries of older releases, whose parts name no range.
+    /// The entries of the parts that name no range.
     var older: [UInt64: Entry] = [:]
     var isPartial: Bool
   }

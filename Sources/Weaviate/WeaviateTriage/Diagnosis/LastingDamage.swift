@@ -63,7 +63,7 @@ struct LastingDamage {
     }
   }
 
-  /// Older releases kept a healed gap for as long as a count was too high.
+  /// The recorded gaps; a count that is merely too high shows that a gap is closed.
   private func earlierGaps(of service: String) -> [IndexReading] {
     let readings: [IndexReading] = cluster.view(ofService: service)?.indexes ?? []
     let healed: [String] = readings.filter { $0.result == .unknown(.miscounted) }.map(\.name)
