@@ -89,7 +89,7 @@ struct TicketIncidentTests {
     #expect(report.drop { $0 != " " }.hasPrefix("  " + subject), "\(report)")
   }
 
-  @Test(arguments: ["text", "markdown", "html"])
+  @Test(arguments: ["terminal", "markdown", "html"])
   func aFileStandsForItsContainerInEveryPartOfAReport(format: String) throws {
     let lines = (10..<50).map { second in
       "2026-01-01 10:00:\(second) INFO GET /carts \(second < 30 ? 200 : 500) 3ms\n"
