@@ -17,6 +17,8 @@ package struct ActivityTable: Equatable, Sendable {
     package var intervals: IntervalCounts
     /// When it was deployed or restarted, apart from the start of the whole stack.
     package var starts: [Timestamp] = []
+    /// Those of the starts at which a running program only read its configuration again.
+    package var reloads: [Timestamp] = []
     /// When its containers were replaced, also those that are gone.
     package var recreations: [Timestamp] = []
     /// The failed requests of the past outages that are counted in its log.

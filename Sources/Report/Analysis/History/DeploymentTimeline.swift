@@ -9,9 +9,6 @@ struct DeploymentTimeline {
 
   let report: TriageReport
 
-  /// A release may work for so many seconds before its fault shows, as a leak does.
-  private static let maxOnsetDelay = 30.0
-
   // MARK: Interruptions
 
   /// The events without those interruptions that began or ended a past incident, which takes them.
@@ -20,32 +17,15 @@ struct DeploymentTimeline {
     var taken: Set<Int> = []
     for (index, event) in events.enumerated() where event.kind == .interruption {
       guard let deployment = event.outage else { continue }
-      let pauses = events.enumerated().compactMap { position, fault in
-        Self.pause(between: deployment, and: fault).map { pause in (position, pause) }
+      let pauses = events.enumerated().compactMap { position, fault -> (Int, Double)? in
+        let pause = fault.kind == .past ? fault.incident.pause(toDeployment: event.incident) : nil
+        return pause.map { pause in (position, pause) }
       }
       guard let (nearest, _) = pauses.min(by: { left, right in left.1 < right.1 }) else { continue }
       joined[nearest].deployments.append(deployment)
       taken.insert(index)
     }
     return joined.indices.filter { index in !taken.contains(index) }.map { index in joined[index] }
-  }
-
-  /// The seconds between a fault and a deployment of its root at either end; nil for any other.
-  private static func pause(between deployment: Outage, and event: Event) -> Double? {
-    guard event.kind == .past, let fault = event.outage, fault.failedRequests != nil,
-      fault.measure == .work, fault.front == deployment.front,
-      isOfRoot(deployment, of: event.incident),
-      let before = fault.failures.first.seconds(since: deployment.failures.last),
-      let after = deployment.failures.first.seconds(since: fault.failures.last)
-    else { return nil }
-    return before <= maxOnsetDelay && after <= Sighting.tolerance ? max(before, after) : nil
-  }
-
-  /// Where the front is the root for lack of other logs, a service without a log may be the true one.
-  private static func isOfRoot(_ deployment: Outage, of incident: Incident) -> Bool {
-    let hidden = incident.root == deployment.front ? incident.outage?.unlogged ?? [] : []
-    let deployed = deployment.restarted.isEmpty ? deployment.unlogged : deployment.restarted
-    return !Set(deployed).isDisjoint(with: hidden + [incident.root])
   }
 
   // MARK: Titles
@@ -70,9 +50,10 @@ struct DeploymentTimeline {
         other.kind == .past && other.incident != incident
           && other.outage?.overlaps(start, nil, within: HealthPolicy.sameEvent) == true
       }
-      return (0...Self.maxOnsetDelay).contains(onset.seconds(since: start)) && !endsOther
+      return (0...Incident.maxOnsetDelay).contains(onset.seconds(since: start)) && !endsOther
     }
     if row.recreations.contains(where: isJustBefore) { return "its deployment" }
+    if row.reloads.contains(where: isJustBefore) { return "its reload" }
     return row.starts.contains(where: isJustBefore) ? "its restart" : nil
   }
 
@@ -103,9 +84,15 @@ struct DeploymentTimeline {
   private func startSteps(of row: ActivityTable.Row) -> [Story.Step] {
     let name = UnnamedLog(in: report).label(of: row.service)
     let restarts = row.starts.filter { start in
-      !row.recreations.contains { time in abs(start.seconds(since: time)) <= Self.maxOnsetDelay }
+      row.reloads.contains(start)
+        || !row.recreations.contains { time in
+          abs(start.seconds(since: time)) <= Incident.maxOnsetDelay
+        }
     }
     return row.recreations.map { time in Story.Step(at: time, "\(name) was recreated") }
-      + restarts.map { time in Story.Step(at: time, "\(name) started") }
+      + restarts.map { time in
+        let event = row.reloads.contains(time) ? "reloaded its configuration" : "started"
+        return Story.Step(at: time, "\(name) \(event)")
+      }
   }
 }

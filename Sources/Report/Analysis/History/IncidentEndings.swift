@@ -112,9 +112,11 @@ struct IncidentEndings {
     if let time = timeAtEnd(evidence.creations[incident.root] ?? []) {
       return "\(name) was recreated at \(time)"
     }
-    let logged = activity.rows.first { row in row.service == incident.root }?.starts ?? []
-    let time = timeAtEnd(starts(of: incident.root)) ?? timeAtEnd(logged)
-    return time.map { time in "\(name) started again at \(time)" }
+    if let time = timeAtEnd(starts(of: incident.root)) { return "\(name) started again at \(time)" }
+    let row = activity.rows.first { row in row.service == incident.root }
+    guard let time = timeAtEnd(row?.starts ?? []) else { return nil }
+    let isReload = time == timeAtEnd(row?.reloads ?? [])
+    return "\(name) \(isReload ? "reloaded its configuration" : "started again") at \(time)"
   }
 
   /// What has become of the change that was blamed, or else a change during the incident.

@@ -34,7 +34,12 @@ struct PastIncidents {
         }
       }
     }
-    let deployments = past.filter { incident in past.contains(where: incident.isDeployment(of:)) }
+    let deployments = past.filter { incident in
+      incident.isRestartForEdit
+        && past.contains { fault in
+          !fault.isRestartForEdit && fault.pause(toDeployment: incident) != nil
+        }
+    }
     past.removeAll(where: deployments.contains)
     report.assessment.interruptions += deployments
     report.assessment.interruptions.sort { $0.since?.nanoseconds ?? 0 < $1.since?.nanoseconds ?? 0 }
@@ -90,7 +95,7 @@ struct PastIncidents {
 
   /// The incident in whose period something was seen; of several, the one with its error.
   private func index(of sighting: Sighting, in incidents: [Incident]) -> Int? {
-    // The period that an earlier release stated may span several faults, unlike its line.
+    // A period that was stored without counts may span several faults, unlike its line.
     let time = sighting.statedSize == nil ? sighting.last : sighting.line?.time ?? sighting.last
     let during = incidents.indices.filter { index in
       incidents[index].overlaps(time, time)
@@ -178,16 +183,6 @@ extension Incident {
     isPeriodExact = false
   }
 
-  /// Whether a report saw it only as the restart for the change with which another incident began.
-  fileprivate func isDeployment(of fault: Incident) -> Bool {
-    guard let outage, outage.restarted.contains(root), fault.root == root, basis != .logged,
-      outage.failures.seconds ?? .infinity <= Sighting.tolerance, sighting?.fact == nil,
-      let change = sighting?.change, change.time == fault.sighting?.change?.time,
-      let pause = fault.outage?.failures.first.seconds(since: outage.failures.last)
-    else { return false }
-    return pause > 0 && pause <= HealthPolicy.repairDelay
-  }
-
   fileprivate func isSeenAgain(in other: Incident) -> Bool {
     other.root == root && other.cause.id == cause.id && other.overlaps(since, until)
   }
@@ -269,7 +264,7 @@ extension Incident {
     }
     // An edit that the first look did not find came after the onset.
     if sighting != nil, ComposeState(rawValue: fact.id)?.isPendingEdit == true { return nil }
-    // What an earlier release has stated yields to what the logs show of the root.
+    // A cause that was stored without counts yields to what the logs show of the root.
     let isExplained = outage != nil && (basis == .logged || cause.isTitle || seen.line == nil)
     return seen.statedSize == nil || !isExplained ? fact : nil
   }

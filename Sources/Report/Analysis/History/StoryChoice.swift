@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import Health
@@ -104,7 +105,8 @@ struct StoryChoice {
       } else if let fault {
         (event.headline, event.fault, event.group) = (fault.headline, fault, quoted?.group)
         let line = (quoted?.evidence ?? part.sighting?.line).map { evidence in
-          DecisiveLine(service: quoted?.group?.service ?? part.root, evidence: evidence)
+          DecisiveLine(
+            service: quoted?.group?.service ?? writer(of: evidence, in: part), evidence: evidence)
         }
         event.line = line ?? part.outage?.line
         return event
@@ -123,7 +125,7 @@ struct StoryChoice {
     return Event(kind: .interruption, incident: incident, headline: headline)
   }
 
-  /// The headline of a past incident with what came just before it, and the exception that it lacks.
+  /// The headline of a past incident with what came just before it, and the error that it lacks.
   private static func title(of event: Event, since occasion: String?) -> String {
     guard event.kind == .past else { return event.headline }
     var title = event.headline
@@ -132,12 +134,33 @@ struct StoryChoice {
       let rest = title.dropFirst(root.count).trimmingPrefix(/\sfailed(?=:)/)
       title = "\(root), since \(occasion)\(rest.first == ":" ? "" : ",")\(rest)"
     }
-    // The title of a cause does not say which variable or file is meant, but a short exception does.
-    guard event.incident.cause.isTitle, !event.isLineInHeadline,
-      let group = event.ownError ?? event.group,
-      group.service == root, group.error.type != nil, group.error.text.count <= maxErrorAfterCause
+    guard !event.isLineInHeadline, let error = errorBesideTitle(of: event), !title.contains(error)
     else { return title }
-    return "\(title) (\(group.error.text))"
+    return "\(title) (\(error))"
+  }
+
+  /// The short error that says which user, file or server a title is about.
+  private static func errorBesideTitle(of event: Event) -> String? {
+    let incident = event.incident
+    guard let line = event.line else { return nil }
+    let error = (event.ownError ?? event.group)?.error
+    let failureClass = incident.outage?.line?.failureClass
+    // A proxy that checks its servers says once which one is down, and why.
+    if line.service == incident.root, incident.root == incident.outage?.front,
+      !incident.cause.isTitle, failureClass?.isAboutPeer == true, event.group?.isWarning == true
+    {
+      let text = event.lineText(width: headlineErrorWidth)
+      return text.map { text in String(text.drop { character in !character.isLetter }) }
+    }
+    guard incident.cause.isTitle, let error else { return nil }
+    if line.service == incident.root, error.type != nil, error.text.count <= maxErrorAfterCause {
+      return error.text
+    }
+    guard line.service == incident.root || failureClass == .wrongCredentials else { return nil }
+    let messages = error.message.split(separator: ": ")
+    let named = messages.lastIndex { message in message.contains(/\w ["'][^"'\s]+["']/) }
+    let text = named.map { start in messages[start...].joined(separator: ": ").trimmingBlanks }
+    return text.flatMap { text in text.count <= maxErrorAfterCause ? text : nil }
   }
 
   // MARK: Sizes
@@ -181,9 +204,10 @@ struct StoryChoice {
 
   // MARK: Lines
 
-  /// Gives an event a line of its root, or else that of its outage, and shortens it in the headline.
+  /// Gives an event a line, or else that of its outage, and shortens it in the headline.
   private func quote(_ own: Evidence?, in event: inout Event) {
-    let line = own.map { evidence in DecisiveLine(service: event.incident.root, evidence: evidence)
+    let line = own.map { [incident = event.incident] evidence in
+      DecisiveLine(service: writer(of: evidence, in: incident), evidence: evidence)
     }
     event.line = line ?? event.outage?.line
     // A report and a pipe may have kept the same error in two logs.
@@ -199,6 +223,19 @@ struct StoryChoice {
     } else if let text = event.lineText(width: .max) {
       event.isLineInHeadline = event.headline.contains(text)
     }
+  }
+
+  /// The service whose log has a line; an earlier report may have kept that of a client or a server.
+  private func writer(of line: Evidence, in incident: Incident) -> String {
+    let id = line.errorKey?.id
+    let ofError = errors.filter { entry in id != nil && entry.id == id }
+    let ofLog = ofError.filter { entry in entry.sample.source == line.source }
+    let ofOutage = incident.outage?.line.flatMap { own in
+      id != nil && own.evidence.errorKey?.id == id ? own.service : nil
+    }
+    let writers = (ofLog.isEmpty ? ofError : ofLog).map(\.service)
+    return writers.contains(incident.root)
+      ? incident.root : ofOutage ?? writers.first ?? incident.root
   }
 
   /// An error that the root of a failure has logged only then.

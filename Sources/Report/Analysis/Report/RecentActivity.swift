@@ -47,6 +47,7 @@ struct RecentActivity {
       {
         row.starts.append(start)
       }
+      row.reloads = row.starts.filter(service.isReload)
       return row
     }
     return ActivityTable(rows: rows, since: since.map { max($0, begin ?? $0) })

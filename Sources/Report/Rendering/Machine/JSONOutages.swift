@@ -30,7 +30,16 @@ struct JSONOutages {
       "kind": .string(past.kind.rawValue), "root": past.root.isEmpty ? .null : .string(past.root),
       "failedRequests": .optional(integer: past.outage?.failedRequests),
       "outage": Self.details(of: past), "ending": .optional(past.ending),
-      "remembered": Self.remembered(of: past),
+      "remembered": Self.remembered(of: past), "withDeployments": withDeployments(past),
+    ])
+  }
+
+  /// The period and the count of its row in a ticket, which include the deployments at either end.
+  private func withDeployments(_ past: Incident) -> JSONOutput {
+    let row = story.events.first { event in event.incident == past }
+    return .members([
+      "first": .time(row?.first), "last": .time(row?.last),
+      "failedRequests": .optional(integer: row?.outage?.failedRequests),
     ])
   }
 

@@ -33,7 +33,8 @@ struct TerminalStory {
         page.prose(fact)
       }
       if let line = event.line, let text = event.lineText(width: 3 * (page.columns - 12)),
-        !event.isLineInHeadline
+        !event.isLineInHeadline,
+        line.service != event.incident.root || !event.headline.contains(text)
       {
         page.quote(
           line.service == event.incident.root ? text : "\(line.service): \(text)", around: nil)
