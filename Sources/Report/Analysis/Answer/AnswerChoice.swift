@@ -36,6 +36,7 @@ enum AnswerChoice {
     answer.faults = faults.map(log.named)
     answer.headline = answer.faults.first?.headline ?? log.named(in: assessment.sentence)
     answer.story = StoryChoice(report: report, faults: answer.faults).story
+    answer.faults = answer.faults.map { fault in counted(fault, in: answer.story) }
     answer.otherErrors = OtherErrors(report, faults).entries
     let filter = [report.selection?.sentence].compactMap(\.self)
     let caveats = report.disclosures + (isSummary ? [] : assessment.caveats) + report.notes
@@ -45,6 +46,20 @@ enum AnswerChoice {
       answer.remarks[index].text = log.named(inFact: remark.text)
     }
     return answer
+  }
+
+  /// Leaves the occurrences of a fault's error that belong to past incidents out of its count.
+  private static func counted(_ fault: Fault, in story: Story) -> Fault {
+    guard let group = fault.quotes.first?.group,
+      let own = story.incidents.first(where: { $0.kind == .present && $0.group == group })?
+        .ownError,
+      story.past.contains(where: { event in
+        event.errors.contains { error in error.id == own.id && error.service == own.service }
+      })
+    else { return fault }
+    var result = fault
+    result.quotes[0].group?.extent = own.extent
+    return result
   }
 
   private static func withoutFault(_ report: TriageReport) -> [Remark] {

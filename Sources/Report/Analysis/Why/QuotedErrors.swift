@@ -30,7 +30,7 @@ struct QuotedErrors {
         isUnexplained && ofRoot == nil
         && assessed.health.services[incident.root]?.status.basis != .inOutage
       return ([needsLine ? firstError(of: incident.root) : nil].compactMap(\.self) + own)
-        .map { line in Self.dated(line, within: incident) }
+        .map { line in dated(line, within: incident) }
     }
     let roots = Set(diagnosis.incidents.map(\.root))
     lines += errors(at: nil, (ranked[nil] ?? []).filter { line in !roots.contains(line.service) })
@@ -82,12 +82,17 @@ struct QuotedErrors {
   }
 
   /// An error that an earlier incident had too is quoted where it occurred in this one.
-  private static func dated(_ line: DecisiveLine, within incident: Incident) -> DecisiveLine {
+  private func dated(_ line: DecisiveLine, within incident: Incident) -> DecisiveLine {
     guard let own = incident.outage?.line, own.service == line.service,
-      own.failureClass == line.failureClass,
-      let age = line.evidence.time.flatMap({ time in own.evidence.time?.seconds(since: time) }),
-      age > HealthPolicy.repairDelay, line.failureClass?.isAboutPeer == true
+      let time = line.evidence.time,
+      own.evidence.time?.seconds(since: time) ?? 0 > HealthPolicy.repairDelay
     else { return line }
+    let isSamePeerError =
+      own.failureClass == line.failureClass && line.failureClass?.isAboutPeer == true
+    let isOfPastIncident =
+      line.evidence.errorKey?.matches(own.evidence.errorKey) == true
+      && assessed.health.past.contains { past in past.overlaps(time, time) }
+    guard isSamePeerError || isOfPastIncident else { return line }
     var result = line
     result.evidence = own.evidence
     return result

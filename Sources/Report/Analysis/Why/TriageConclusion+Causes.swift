@@ -56,8 +56,13 @@ extension TriageConclusion {
       code: OwnCode(stack: observed)
     ).list
     let decisive = QuotedErrors(assessed, diagnosis, errors).lines
+    // A line that stands for its first occurrence has the trace of that one.
+    let first = diagnosis.explainedErrors + assessed.decisive.values
+    let code = decisive.compactMap { line in
+      observed.code(of: first.first { other in other.id == line.id } ?? line)
+    }
     var explained = ExplainedStack(
-      diagnosis: diagnosis, decisive: decisive, code: decisive.compactMap(observed.code),
+      diagnosis: diagnosis, decisive: decisive, code: code,
       findings: findings.all, errors: errors, activity: activity)
     explained.addDetails(of: observed, stack.places)
     return explained

@@ -13,6 +13,8 @@ package struct MarkdownRenderer: Sendable {
   package static let defaultBudget = 58_000
   /// The minimum size for a verdict, a cause and a danger.
   private static let minBudget = 2_000
+  /// A ticket with a table of incidents is shortened to so many lines, except for its steps.
+  private static let maxLines = 150
 
   package init(budget: Int = defaultBudget, isVerbose: Bool = false) {
     (self.budget, self.isVerbose) = (max(Self.minBudget, budget), isVerbose)
@@ -25,7 +27,14 @@ package struct MarkdownRenderer: Sendable {
     page.isTicket = true
     var document = page.document
     if isVerbose || !page.isReview { document.add(briefing) }
-    return document.markdown(budget: budget)
+    var text = document.markdown(budget: budget)
+    guard page.isReview, !isVerbose else { return text }
+    for room in ReportPage.Room.narrower
+    where text.utf8.count(where: { $0 == 0x0A }) > Self.maxLines {
+      page.room = room
+      text = page.document.markdown(budget: budget)
+    }
+    return text
   }
 }
 

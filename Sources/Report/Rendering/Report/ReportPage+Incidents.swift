@@ -5,9 +5,18 @@ import ReportModel
 
 /// The incidents of a ticket: in its title, on its first screen, and each with its errors.
 extension ReportPage {
+  /// The limits of the parts that a long ticket can do without.
+  struct Room {
+    let linesAround: Int
+    let steps: Int
+
+    static let ample: Room = Room(linesAround: 6, steps: 20)
+    static let narrower: [Room] = [
+      Room(linesAround: 2, steps: 20), Room(linesAround: 0, steps: 10),
+    ]
+  }
+
   private static let maxOverviewRows = 12
-  private static let maxSteps = 20
-  private static let maxLinesAround = 6
   private static let quoteWidth = 400
 
   private var past: [Story.Event] { story.past }
@@ -62,6 +71,11 @@ extension ReportPage {
       " (\(isPartial ? "at least " : "")\(Phrase.list(totals.sorted(by: >).map(Phrase.count))))"
   }
 
+  /// The table, after the present faults and their steps; without those, it opens the page.
+  var overviewSection: Section {
+    Section("Incidents", anchor: "incidents", answer.faults.isEmpty ? [] : overview)
+  }
+
   /// One row for each incident; the answer itself tells a present fault that has no past beside it.
   var overview: [Block] {
     let older = Block.paragraphs(report.olderIncidentsNote ?? "", .faint)
@@ -103,7 +117,7 @@ extension ReportPage {
   }
 
   var timeline: Section {
-    let steps = story.steps.suffix(isWhole ? .max : Self.maxSteps)
+    let steps = story.steps.suffix(isWhole ? .max : room.steps)
     let days = Set(steps.map { step in Phrase.day(step.time) })
     let rows = steps.map { step -> [Inline] in
       let lines = (step.change?.rows ?? []).map { Inline(code: Wrapping.cut($0.text, width: 80)) }
@@ -124,7 +138,7 @@ extension ReportPage {
     var quoted = quotedLocations
     let events = isWhole ? Array(story.incidents.enumerated()) : ranked.listed
     var items = events.compactMap { index, event -> Item? in
-      guard isWhole || event.kind == .present else { return errorItem(of: event) }
+      if isReview, !isWhole { return errorItem(of: event) }
       // The answer has all there is to say of a present fault without a period and errors.
       if event.kind == .present, event.outage == nil, event.errors.isEmpty { return nil }
       var item = item(of: event, link: "lines-\(index + 1)")
@@ -158,8 +172,10 @@ extension ReportPage {
       [.paragraph(Inline((event.size + event.details).joined(separator: ". ")))])
   }
 
-  /// What the row of a past incident lacks: its error, and where and how often that was logged.
+  /// What the row of an incident lacks: its error, and where and how often that was logged.
   private func errorItem(of event: Story.Event) -> Item? {
+    // The answer has told it.
+    guard event.fault == nil else { return nil }
     let times = event.ownError.flatMap { error in
       let count = Phrase.count(error.extent.count, "time")
       return error.extent.count > 1 ? (error.isPartial ? " at least " : " ") + count : nil
@@ -213,13 +229,13 @@ extension ReportPage {
       let stamp = cut.prefix { character in !character.isLetter || character == "T" }
       result.before.removeAll { line in line.text.hasPrefix(stamp) }
     }
-    let room = max(Self.maxLinesAround / 2, Self.maxLinesAround - result.before.count)
-    result.after = Array(around.after.prefix(room).prefix(while: belongsToError))
-    result.before = result.before.suffix(Self.maxLinesAround - result.after.count)
+    let below = max(room.linesAround / 2, room.linesAround - result.before.count)
+    result.after = Array(around.after.prefix(below).prefix(while: belongsToError))
+    result.before = result.before.suffix(room.linesAround - result.after.count)
     return result
   }
 
-  /// The error of a past incident, among the lines that an earlier report has kept with it.
+  /// The error of an incident, among the lines that an earlier report has kept with it.
   private func quote(of event: Story.Event) -> [Block] {
     guard var line = event.line?.evidence, let text = event.lineText(width: Self.quoteWidth)
     else { return [] }

@@ -12,6 +12,8 @@ struct ReportPage {
   var listsAllFindings = true
   /// Whether its title names the project, the date and the impact, for a reader who was not there.
   var isTicket = false
+  /// How much it shows around the error of each incident, and of the timeline.
+  var room = Room.ample
   let findings: FindingIndex
   let answer: Answer
 
@@ -28,8 +30,8 @@ struct ReportPage {
     findings = FindingIndex(self.report)
   }
 
-  /// Whether it is a ticket about incidents that are all over.
-  var isReview: Bool { isTicket && answer.verdict == .recovered && !story.past.isEmpty }
+  /// Whether it is a ticket with a table of incidents, whatever its verdict is.
+  var isReview: Bool { isTicket && !story.past.isEmpty }
 
   var document: Document {
     let read = isWhole ? "" : "Read: \(LookedAt(report).sentence). `--verbose` lists all; "
@@ -40,7 +42,9 @@ struct ReportPage {
 
   /// Only the incidents and what is still to do are open; a short ticket has nothing else.
   private var reviewSections: [Section] {
-    let open = ["check", "timeline", "story", "risks", "novelty"]
+    let open =
+      ["proposal", "check", "incidents", "timeline", "story", "risks", "novelty"]
+      + (answer.faults.isEmpty ? [] : ["effects"])
     return sections.compactMap { section in
       if section.rank == .essential || open.contains(section.anchor) { return section }
       var folded = section
@@ -52,7 +56,7 @@ struct ReportPage {
   private var sections: [Section] {
     var sections =
       fixes + [
-        nextCheck, timeline, incidentSection,
+        nextCheck, overviewSection, timeline, incidentSection,
         ErrorTable(of: report).section(
           of: story, isWhole: isWhole, isBroken: assessment.isBroken),
         services, readings,
@@ -96,7 +100,7 @@ struct ReportPage {
         blocks.insert(contentsOf: clusterBlocks(of: fault), at: 1)
         // The dangers of all fixes follow the first lines, so that they are on the first screen.
         blocks.insert(contentsOf: dangers + notes, at: 1)
-        blocks.insert(contentsOf: overview, at: answer.faults.isEmpty ? 0 : blocks.count)
+        if answer.faults.isEmpty { blocks.insert(contentsOf: overview, at: 0) }
         blocks.insert(report.identity.block, at: 0)
       }
       return Section(answer.verdictWord, subject: headline, style: answer.verdict.style, blocks)

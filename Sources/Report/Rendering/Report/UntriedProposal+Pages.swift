@@ -30,7 +30,9 @@ extension UntriedProposal {
     if !reason.isEmpty { blocks.append(.figure(AnswerFigure(text: reason, commands: commands))) }
     if let diff { blocks.append(.diff(diff)) }
     if !commands.isEmpty { blocks.append(.paragraph(Inline(Self.commandsNote))) }
-    return Section("Untried proposal", subject: Inline("from " + program), style: .caution, blocks)
+    return Section(
+      "Untried proposal", subject: Inline("from " + program), style: .caution, anchor: "proposal",
+      blocks)
   }
 
   var json: JSONOutput {

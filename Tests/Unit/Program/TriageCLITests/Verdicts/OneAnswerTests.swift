@@ -75,7 +75,7 @@ struct OneAnswerTests {
     let html = Self.report(stack, format: "html").replacing(/(<[^>]*>\s*)+/, with: "|")
     for service in report.services {
       let hasRow = markdown.contains("| \(service.name) | \(service.state) |")
-      #expect(hasRow || markdown.hasPrefix("## RECOVERED") && !markdown.contains("| state |"))
+      #expect(hasRow || markdown.contains("| period |") && !markdown.contains("| state |"))
       #expect(html.contains("|\(service.name)|\(service.state)|"))
     }
     for blame in markdown.matches(of: /the cause of the failure of (\S+) is here/) {
