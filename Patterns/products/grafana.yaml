@@ -73,8 +73,9 @@ rules:
     object: /var/lib/grafana/grafana.db
     meaning: The SQLite file is damaged, usually after a full disk or a hard stop.
     fix: >-
-      Stop the container, copy grafana.db, and rescue its rows into a new file with sqlite3's .recover or .dump. Only if
-      that fails, restore a backup; changes since the backup are lost.
+      Stop the container, copy grafana.db, and rescue its rows into a new file with sqlite3's .recover, or with .dump
+      after you change its final ROLLBACK to COMMIT. Only if that fails, restore a backup; changes since the backup are
+      lost.
     replaces-data: true
     source: grafana/grafana
     examples:

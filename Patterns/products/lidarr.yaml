@@ -69,8 +69,9 @@ rules:
     object: '{file}'
     meaning: The SQLite database is malformed.
     fix: >-
-      Stop the container, copy {file}, and rescue its rows into a new file with sqlite3's .recover or .dump. Only if
-      that fails, put back the newest database from /config/Backups; changes since the backup are lost.
+      Stop the container, copy {file}, and rescue its rows into a new file with sqlite3's .recover, or with .dump after
+      you change its final ROLLBACK to COMMIT. Only if that fails, put back the newest database from /config/Backups;
+      changes since the backup are lost.
     replaces-data: true
     source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
     examples:
@@ -92,7 +93,8 @@ rules:
     meaning: The database is locked, damaged or newer; the inner exception tells which.
     fix: >-
       Keep /config off network shares. If the database is malformed, copy it, and rescue its rows into a new file with
-      sqlite3's .recover or .dump. Only if that fails, restore a backup; changes since the backup are lost.
+      sqlite3's .recover, or with .dump after you change its final ROLLBACK to COMMIT. Only if that fails, restore a
+      backup; changes since the backup are lost.
     replaces-data: true
     source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
     examples:

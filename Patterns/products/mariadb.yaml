@@ -578,7 +578,7 @@ rules:
     fix: >-
       Stop the server and copy the whole data folder. If you need the table and its .ibd file exists, create the table
       on a new server and bring that file in with IMPORT TABLESPACE. Only if that fails, restore a complete backup into
-      a new volume. If you do not need it, move its .frm file out of the data folder.
+      a new volume, which loses later changes. If you do not need it, move its .frm file out of the data folder.
     source: mariadb-corporation/mariadb-docs innodb-data-dictionary-troubleshooting.md @97b0d93e
     examples:
       match:

@@ -115,7 +115,7 @@ rules:
     fix: >-
       Compare the image with the version in config.php. If the image is older, use the newer one again. If a major
       version was skipped, copy the present files and database, restore the backup from before the update, and upgrade
-      one major version at a time.
+      one major version at a time; changes since the backup are lost.
     source: nextcloud/docker docker-entrypoint.sh @4de1eed6; the wording is from the updater of nextcloud/server
     examples:
       match:

@@ -46,7 +46,8 @@ rules:
     meaning: The database is locked, damaged or from a newer version.
     fix: >-
       Keep /config off network shares. If the database is malformed, copy it, and rescue its rows into a new file with
-      sqlite3's .recover or .dump. Only if that fails, restore a backup; changes since the backup are lost.
+      sqlite3's .recover, or with .dump after you change its final ROLLBACK to COMMIT. Only if that fails, restore a
+      backup; changes since the backup are lost.
     replaces-data: true
     source: Prowlarr/Prowlarr src/NzbDrone.Core/Datastore/DbFactory.cs @0ffcfccf1
     examples:

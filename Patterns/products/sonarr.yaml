@@ -71,8 +71,8 @@ rules:
     meaning: The database cannot be opened or migrated; the inner exception says whether it is locked, damaged or from a newer version.
     fix: >-
       Stop every other process that uses the file, and keep it off network shares. If it is malformed, copy it, and
-      rescue its rows into a new file with sqlite3's .recover or .dump. Only if that fails, restore a backup; changes
-      since the backup are lost.
+      rescue its rows into a new file with sqlite3's .recover, or with .dump after you change its final ROLLBACK to
+      COMMIT. Only if that fails, restore a backup; changes since the backup are lost.
     replaces-data: true
     source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/DbFactory.cs @49df353fa
     examples:

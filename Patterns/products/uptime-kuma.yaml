@@ -12,8 +12,8 @@ rules:
     meaning: The database cannot be opened; the text tells whether it is permissions, a lock or damage.
     fix: >-
       Keep /app/data on a local disk, not on NFS, and make the correct user its owner. If the database is malformed,
-      copy it, and rescue its rows into a new file with sqlite3's .recover or .dump. Only if that fails, restore a
-      backup; changes since the backup are lost.
+      copy it, and rescue its rows into a new file with sqlite3's .recover, or with .dump after you change its final
+      ROLLBACK to COMMIT. Only if that fails, restore a backup; changes since the backup are lost.
     replaces-data: true
     source: louislam/uptime-kuma server/server.js @6398a9581
     examples:

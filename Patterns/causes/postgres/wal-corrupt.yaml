@@ -18,10 +18,10 @@ next-check:
   command: '{postgres.run:ls} -la {postgres.data-path}'
   why: 'this command shows whether the folder of the write-ahead log exists'
 remedy:
-  title: 'Copy the volume, then put back its log or restore a backup'
+  title: 'Copy the volume, then put back its log or rescue the data from the copy'
   danger: >-
-    pg_resetwal loses transactions and can leave the data inconsistent. Use it only if you have no
-    backup. Run it on a copy, and then dump the data into a new server.
+    pg_resetwal loses the last transactions and can leave the data inconsistent, and zero_damaged_pages
+    loses the rows of each damaged page. Use them only on a copy, and check the rescued data.
   steps:
     - do: 'Stop PostgreSQL to prevent further writes'
       operation: stop
@@ -36,5 +36,14 @@ remedy:
       command: 'sudo dmesg | grep -i -E "i/o error|ext4|xfs|nvme|ata[0-9]" | tail'
     - do: 'If pg_wal was on another mount or its files were moved, put them back and start PostgreSQL'
       when: [postgres/wal-corrupt]
-    - do: 'Otherwise promote a standby. Without one, restore the latest backup into a new volume; later changes are lost'
-source: 'see the sources of its signatures and checks; for the remedy, postgres/postgres doc/src/sgml/ref/pg_resetwal.sgml'
+    - do: 'Otherwise promote a standby, or recover from a base backup with its archived log, if you have either'
+    - do: >-
+        Without them, unpack the copy, and run pg_resetwal -f on it as its owner. Start a server of the same version
+        there, and load the output of pg_dumpall into a new volume
+      when: [postgres/wal-corrupt]
+    - do: >-
+        Without them, start a server of the same version on the copy, with zero_damaged_pages=on. Load the output of
+        pg_dumpall into a new volume. If the damaged relation is an index, REINDEX is enough and loses nothing
+      unless: [postgres/wal-corrupt]
+    - do: 'Only if that fails, or the rescued data is inconsistent, restore the latest backup into a new volume; later changes are lost'
+source: 'see the sources of its signatures and checks; for the remedy, postgres/postgres doc/src/sgml/ref/pg_resetwal.sgml, and runs on 15'

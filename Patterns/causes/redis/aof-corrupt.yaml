@@ -22,6 +22,7 @@ remedy:
   title: 'Back up the files, then repair or replace the damaged one'
   danger: >-
     A repair deletes everything after the damaged entry, and an older snapshot lacks later changes. Keep the backup file.
+    A replica loses its keys when it syncs with an empty server.
   steps:
     - do: 'Stop Redis'
       operation: stop
@@ -39,8 +40,13 @@ remedy:
       when: [redis/aof-corrupt]
       command: "{redis.run:sh} -c 'for file in {redis.data-path}/appendonlydir/*.manifest {redis.data-path}/appendonly.aof; do [ ! -e \"$file\" ] || yes | redis-check-aof --fix \"$file\"; done'"
     - do: >-
-        Replace the damaged .rdb file with a good copy from a replica, or else from a backup. Redis cannot repair a
-        snapshot, but redis-check-rdb tests a copy
+        If a replica still has the keys, run SAVE there and copy its dump.rdb over the damaged one. If the folder has a
+        current append-only file, set appendonly to yes instead; without such a file, that starts Redis empty
+      unless: [redis/aof-corrupt]
+    - do: >-
+        Otherwise, if the log reports only a wrong checksum, start Redis once with rdbchecksum no and check the values,
+        since some may be damaged. Only if that fails, restore a backup of the .rdb file; redis-check-rdb tests one,
+        but repairs nothing
       unless: [redis/aof-corrupt]
     - do: 'Start Redis'
       operation: start

@@ -173,7 +173,7 @@ rules:
     class: data-version
     title: The file is not a readable SQLite database
     meaning: It is a different kind of file, is encrypted, or has a damaged header.
-    fix: Check the path and any encryption key. If both are right, keep a copy of the file and restore a backup.
+    fix: Check the path and any encryption key. If both are right, keep a copy of the file and restore a backup; changes since the backup are lost.
     replaces-data: true
     examples:
       match:
@@ -295,7 +295,8 @@ rules:
     meaning: Common causes are a network share, a full disk, or a copy made during a write.
     fix: >-
       Stop the service, copy the file with its -wal and -shm files, and rescue its rows into a new file with sqlite3's
-      .recover or .dump. Only if that fails, restore a backup; changes since the backup are lost.
+      .recover, or with .dump after you change its final ROLLBACK to COMMIT. Only if that fails, restore a backup;
+      changes since the backup are lost.
     replaces-data: true
     examples:
       match:
@@ -382,7 +383,8 @@ rules:
     replaces-data: true
     fix: >-
       Stop the container, copy the database file with its -wal file, and rescue its rows into a new file with sqlite3's
-      .recover or .dump. Only if that fails, restore a backup; changes since the backup are lost.
+      .recover, or with .dump after you change its final ROLLBACK to COMMIT. Only if that fails, restore a backup;
+      changes since the backup are lost.
     examples:
       match:
         - 'Error: query failed: database disk image is malformed'

@@ -46,6 +46,7 @@ REPLACING = any_of(
     r"--fix\b|repair table|\.recover\b|\bfsck\b|aria_chk|do what the line says|then delete it",
     r"move (it|that|its|the)\b[^.;]* (away|aside)",
 )
+RESTORING = any_of(r"\brestore (?!folder|the (\w+ )?(encryption )?key|the empty file)[^.;]*backup|backup in its place")
 SYSTEM_ERROR = any_of(r"permission denied|no space left")
 DECISION = any_of(r"decide whether to .*: that \w+")
 WARNING = any_of(r"\b(do not|never) [^;]*")
@@ -129,6 +130,29 @@ def lacks_guard(rule: dict[str, Any]) -> bool:
     return bool(REPLACING.search(rule["fix"])) if "fix" in rule else rule.get("class") == "data-damaged"
 
 
+def gives_up_data(fix: str) -> bool:
+    """Whether advice restores a backup without keeping the present data first, or without saying what that costs.
+
+    >>> gives_up_data("Restore a backup; changes since the backup are lost.")
+    True
+    >>> gives_up_data("Copy the folder, then restore a backup.")
+    True
+    >>> gives_up_data("Copy the folder, then restore a backup; changes since the backup are lost.")
+    False
+    >>> gives_up_data("Copy the file, and correct it. Only if that fails, restore a backup.")
+    False
+    >>> gives_up_data("Download it again, or restore it from a backup.")
+    False
+    """
+    restore = RESTORING.search(fix)
+    if not restore:
+        return False
+    before = fix[: restore.start()].lower()
+    is_kept = "copy" in before or "back up" in before
+    is_last_resort = "only if" in before or re.search(r"\blos(t|es)\b", fix) is not None
+    return "download" not in before and not (is_kept and is_last_resort)
+
+
 def fingerprint(rule: dict[str, Any]) -> str:
     text = json.dumps([rule.get(key) for key in ("match", "unless", "fix", "check")], sort_keys=True)
     return hashlib.sha256(text.encode()).hexdigest()[:8]
@@ -142,6 +166,8 @@ def problems(folder: pathlib.Path) -> Iterator[str]:
                 yield f"{file}: this advice deletes data or weakens protection: {part}"
             if lacks_guard(mapping):
                 yield f"{file}: this rule needs replaces-data, and a no-match example with a system error: {mapping['match']}"
+            if isinstance(mapping.get("fix"), str) and gives_up_data(mapping["fix"]):
+                yield f"{file}: this advice has to keep the data before it restores a backup: {mapping['fix']}"
             if lacks_example(mapping) and fingerprint(mapping) not in exempt:
                 yield f"{file}: this new or changed rule needs an example: {mapping['match']}"
 
