@@ -235,3 +235,82 @@ struct JSONReader {
     return code
   }
 }
+
+/// Reads values with their positions, for ``JSONDocument``.
+extension JSONReader {
+  /// Parses a sequence of values; nil if one is invalid.
+  static func nodes(of bytes: UnsafeBufferPointer<UInt8>) -> [JSONDocument.Node]? {
+    var reader = JSONReader(bytes: bytes, leftOut: [], isKept: false)
+    if bytes.starts(with: [0xEF, 0xBB, 0xBF]) { reader.position = 3 }
+    var nodes: [JSONDocument.Node] = []
+    reader.skipBlanks()
+    while reader.position < bytes.count {
+      guard let node = try? reader.node(depth: 0) else { return nil }
+      nodes.append(node)
+      reader.skipBlanks()
+    }
+    return nodes
+  }
+
+  private mutating func node(depth: Int) throws(SyntaxError) -> JSONDocument.Node {
+    guard depth <= Self.maxDepth else { throw SyntaxError() }
+    skipBlanks()
+    let start = position
+    let content: JSONDocument.Node.Content
+    switch next {
+    case UInt8(ascii: "\""): return try stringNode()
+    case UInt8(ascii: "{"): content = .object(try memberNodes(depth + 1))
+    case UInt8(ascii: "["): content = .array(try itemNodes(depth + 1))
+    default:
+      if case .number = try value(depth: depth) { content = .number } else { content = .literal }
+    }
+    return JSONDocument.Node(content: content, range: start..<position)
+  }
+
+  private mutating func memberNodes(_ depth: Int) throws(SyntaxError)
+    -> [(key: JSONDocument.Node, value: JSONDocument.Node)]
+  {
+    position += 1
+    var members: [(key: JSONDocument.Node, value: JSONDocument.Node)] = []
+    while isNext(UInt8(ascii: "\"")) {
+      let key = try stringNode()
+      guard consume(UInt8(ascii: ":")) else { throw SyntaxError() }
+      members.append((key, try node(depth: depth)))
+      guard consume(UInt8(ascii: ",")) else { break }
+    }
+    guard consume(UInt8(ascii: "}")) else { throw SyntaxError() }
+    return members
+  }
+
+  private mutating func itemNodes(_ depth: Int) throws(SyntaxError) -> [JSONDocument.Node] {
+    position += 1
+    var items: [JSONDocument.Node] = []
+    while !isNext(UInt8(ascii: "]")) {
+      items.append(try node(depth: depth))
+      guard consume(UInt8(ascii: ",")) else { break }
+    }
+    guard consume(UInt8(ascii: "]")) else { throw SyntaxError() }
+    return items
+  }
+
+  private mutating func stringNode() throws(SyntaxError) -> JSONDocument.Node {
+    let start = position
+    position += 1
+    var text: [UInt8] = []
+    var escapeEnds: [(text: Int, source: Int)] = []
+    while next != UInt8(ascii: "\"") {
+      let byte = next
+      guard byte >= 0x20 else { throw SyntaxError() }
+      position += 1
+      if byte == UInt8(ascii: "\\") {
+        text += try escape()
+        escapeEnds.append((text.count, position))
+      } else {
+        text.append(byte)
+      }
+    }
+    position += 1
+    return JSONDocument.Node(
+      content: .string(text), range: start..<position, escapeEnds: escapeEnds)
+  }
+}

@@ -28,6 +28,12 @@ extension Redactor {
     return matches
   }
 
+  /// The ranges of some matches and of the placeholders that a text has already, in order.
+  static func ranges(of matches: [Match], andPlaceholdersIn bytes: [UInt8]) -> [Range<Int>] {
+    let earlier = Placeholder.all(in: bytes).map { ($0.range, bytes[$0.range], $0.kind) as Match }
+    return merged(matches + earlier).map(\.range)
+  }
+
   /// Drops the matches inside a placeholder and widens those that cut one, so that none nest.
   static func keepingPlaceholdersWhole(_ matches: [Match], in bytes: [UInt8]) -> [Match] {
     let placeholders = Placeholder.all(in: bytes).map(\.range)

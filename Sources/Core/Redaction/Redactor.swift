@@ -94,17 +94,16 @@ package struct Redactor: Sendable {
 
   /// Remembers the secrets of a piece of a text, and the numbers that its placeholders have taken.
   package mutating func learn(_ bytes: [UInt8], within scalars: ScalarRanges? = nil) {
-    if reserveNumbers(in: bytes) { hasSeenPlaceholders = true }
-    func scan(_ text: [UInt8]) -> [Match] { Self.matches(of: spans(in: text), in: text) }
+    notePlaceholders(in: bytes)
     let found: [Match]
     if let code = scalars?.code {
       sourceLines.add(code, of: bytes)
       found = Self.matches(of: code.secrets, in: bytes)
     } else if let scalars {
-      found = scalars.matches(in: bytes, scan: scan)
+      found = scalars.matches(in: bytes, scan: recognizedMatches)
     } else {
       sourceLines.addTraceback(bytes)
-      found = correctingSourceLines(scan(bytes), in: bytes)
+      found = correctingSourceLines(recognizedMatches(in: bytes), in: bytes)
     }
     for match in found { remember(match.secret, match.kind) }
   }
@@ -185,8 +184,7 @@ package struct Redactor: Sendable {
   /// The ranges that `redact` would replace and those of placeholders, in order.
   package func hiddenRanges(in bytes: [UInt8], within scalars: ScalarRanges? = nil) -> [Range<Int>]
   {
-    let earlier = Placeholder.all(in: bytes).map { ($0.range, bytes[$0.range], $0.kind) as Match }
-    return Self.merged(matches(in: bytes, within: scalars) + earlier).map(\.range)
+    Self.ranges(of: matches(in: bytes, within: scalars), andPlaceholdersIn: bytes)
   }
 
   /// The passwords, keys and tokens of a text; names and addresses are hidden too, but open nothing.
@@ -214,7 +212,7 @@ package struct Redactor: Sendable {
   /// Whether the text repeats a secret that was recognised before; it is not scanned for new ones.
   package func holdsKnownSecret(_ bytes: [UInt8]) -> Bool { !matches(in: bytes, []).isEmpty }
 
-  private mutating func replacing(_ matches: [Match], in bytes: [UInt8]) -> [UInt8] {
+  mutating func replacing(_ matches: [Match], in bytes: [UInt8]) -> [UInt8] {
     guard !matches.isEmpty else { return bytes }
     return bytes.replacing(
       ranges: Self.keepingPlaceholdersWhole(matches, in: bytes).map { match in
@@ -226,12 +224,18 @@ package struct Redactor: Sendable {
   }
 
   private func matches(in bytes: [UInt8], within scalars: ScalarRanges?) -> [Match] {
-    guard let scalars else {
-      return correctingSourceLines(matches(in: bytes, spans(in: bytes)), in: bytes)
-    }
+    guard let scalars else { return correctingSourceLines(matches(in: bytes), in: bytes) }
     if let code = scalars.code { return matches(in: bytes, asCode: code) }
-    return Self.merged(scalars.matches(in: bytes) { matches(in: $0, spans(in: $0)) })
+    return Self.merged(scalars.matches(in: bytes) { text in matches(in: text) })
   }
+
+  /// The secrets that the rules recognise in a text.
+  func recognizedMatches(in bytes: [UInt8]) -> [Match] {
+    Self.matches(of: spans(in: bytes), in: bytes)
+  }
+
+  /// The same, and the known secrets, in order.
+  func matches(in bytes: [UInt8]) -> [Match] { matches(in: bytes, spans(in: bytes)) }
 
   /// The spans that were found and the known secrets, in order.
   private func matches(in bytes: [UInt8], _ found: [SecretSpan]) -> [Match] {
@@ -269,7 +273,7 @@ package struct Redactor: Sendable {
   }
 
   /// Whether a value is an unquoted JSON member, such as a number, whose pseudonym needs quotes.
-  static func isBareMember(_ start: Int, of bytes: [UInt8]) -> Bool {
+  private static func isBareMember(_ start: Int, of bytes: [UInt8]) -> Bool {
     let before = bytes[..<start].suffix(64)
     guard let colon = before.lastIndex(where: { !$0.isBlank }), bytes[colon] == UInt8(ascii: ":"),
       let quote = before[..<colon].lastIndex(where: { !$0.isBlank })
@@ -322,6 +326,10 @@ package struct Redactor: Sendable {
     return name
   }
 
+  mutating func notePlaceholders(in bytes: [UInt8]) {
+    if reserveNumbers(in: bytes) { hasSeenPlaceholders = true }
+  }
+
   /// Keeps the numbers of a text's placeholders from new secrets; returns whether it has any.
   @discardableResult
   private mutating func reserveNumbers(in bytes: [UInt8]) -> Bool {
@@ -340,7 +348,7 @@ package struct Redactor: Sendable {
     return result
   }
 
-  private mutating func remember(_ secret: ArraySlice<UInt8>, _ kind: SecretKind) {
+  mutating func remember(_ secret: ArraySlice<UInt8>, _ kind: SecretKind) {
     let key = Array(secret)
     guard kinds[key] == nil, known.secret(of: key) == nil else { return }
     kinds[key] = kind

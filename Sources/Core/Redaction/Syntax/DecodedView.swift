@@ -52,15 +52,6 @@ struct DecodedView {
     }
   }
 
-  /// The value of a JSON string, given the bytes between its quotes; `\u` escapes are left to the scanner.
-  init?(contentOfJSONString text: [UInt8]) {
-    self.init(text) { index in
-      guard text[index].isBackslash else { return nil }
-      let escaped = text.at(index + 1)
-      return escaped.isOne(of: "\"\\/") ? (2, [escaped]) : Self.whitespace(in: text, at: index)
-    }
-  }
-
   /// Maps a non-empty range of the view back to the original text.
   func written(_ range: Range<Int>) -> Range<Int> {
     written(byte: range.lowerBound).lowerBound..<written(byte: range.upperBound - 1).upperBound

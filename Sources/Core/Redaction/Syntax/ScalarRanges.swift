@@ -1,76 +1,31 @@
 import Basics
 
-/// Where the values of JSON, YAML or source code are, so that redaction leaves the syntax alone.
+/// Where the values of YAML, of a passage of settings or of source code are, so that redaction leaves the syntax alone.
 package struct ScalarRanges {
   /// The bytes between the quotes, in order; of YAML also plain scalars and comments.
   private let ranges: [Range<Int>]
-  private let isJSON: Bool
-  /// Nil for JSON and YAML.
+  /// Nil unless it is source code.
   private(set) var code: SourceCode?
   /// The values that are secret because of their key path, such as `Jwt.Key`.
   private let secrets: [SecretSpan]
 
-  package init(_ ranges: [Range<Int>], isJSON: Bool, secrets: [Range<Int>] = []) {
+  package init(_ ranges: [Range<Int>], secrets: [Range<Int>] = []) {
     self.ranges = ranges.sorted { $0.lowerBound < $1.lowerBound }
-    self.isJSON = isJSON
     self.secrets = secrets.map { range in SecretSpan(range: range, kind: .secret) }
   }
 
   package init(source bytes: [UInt8], language: SourceLanguage) {
-    self.init([], isJSON: false)
+    self.init([])
     code = SourceCode(bytes, language: language)
   }
 
   /// The secrets that `scan` finds, each cut to the scalar in which it begins; they may overlap.
-  ///
-  /// A text in JSON is scanned as it was before it was serialised, and marks nothing behind its end.
   func matches(in bytes: [UInt8], scan: ([UInt8]) -> [Redactor.Match]) -> [Redactor.Match] {
-    guard isJSON else { return matches(in: bytes, parts: [bytes.indices], scan: scan) }
-    let texts = ranges.filter { range in Self.isText(range, in: bytes) }
-    let ends = texts.map { text in min(text.upperBound + 1, bytes.count) }
-    let parts = zip([0] + ends, ends + [bytes.count]).map { start, end in start..<end }
-    let own = texts.flatMap { text -> [Redactor.Match] in
-      guard let value = DecodedView(contentOfJSONString: Array(bytes[text])) else { return [] }
-      return scan(value.bytes).map { match in
-        let range = value.written(match.range)
-        let start = text.lowerBound + range.lowerBound
-        return (start..<(start + range.count), match.secret, match.kind)
-      }
-    }
-    return own
-      + matches(in: bytes, parts: parts, scan: scan).filter { match in
-        !isFieldName(match.range, in: bytes)
-      }
-  }
-
-  /// Whether a value has quotes or escapes of its own, or ends where a secret could begin.
-  private static func isText(_ range: Range<Int>, in bytes: [UInt8]) -> Bool {
-    guard !range.isEmpty, !isKey(range, in: bytes) else { return false }
-    return bytes[range.upperBound - 1].isOne(of: ":=[{( ")
-      || bytes[range].contains { byte in byte.isBackslash || byte.isQuote }
-  }
-
-  private static func isKey(_ range: Range<Int>, in bytes: [UInt8]) -> Bool {
-    bytes.has(":", at: bytes.run(from: range.upperBound + 1, limit: 64, while: \.isSpace))
-  }
-
-  /// Whether a range lies in a key that is a plain name; other keys are data, such as an address.
-  private func isFieldName(_ found: Range<Int>, in bytes: [UInt8]) -> Bool {
-    guard let scalar = scalars(from: found.lowerBound).first, scalar.contains(found.lowerBound)
-    else { return false }
-    return Self.isKey(scalar, in: bytes) && scalar.count <= 32
-      && bytes[scalar].allSatisfy { byte in byte.isLetter || byte == UInt8(ascii: "_") }
-  }
-
-  /// Scans each part by itself.
-  private func matches(
-    in bytes: [UInt8], parts: [Range<Int>], scan: ([UInt8]) -> [Redactor.Match]
-  ) -> [Redactor.Match] {
     var matches: [Redactor.Match] = secrets.compactMap { span in
       let value = bytes[span.range]
       return SecretUse(kind: span.kind).hides(value) ? (span.range, value, span.kind) : nil
     }
-    var (pending, starts): ([Range<Int>], Set<Int>) = (parts.reversed(), [])
+    var (pending, starts): ([Range<Int>], Set<Int>) = ([bytes.indices], [])
     var budget = 16 * bytes.count + 1 << 20  // bytes; keeps the time linear
     while let part = pending.popLast() {
       for match in scan(Array(bytes[part])) {
@@ -82,8 +37,7 @@ package struct ScalarRanges {
         let next = kept.first { $0.contains(start) }?.upperBound ?? start + 1
         guard next < found.upperBound, starts.insert(next).inserted else { continue }
         let end = scalars(from: found.upperBound).dropFirst(2).first.map { $0.upperBound + 1 }
-        let enclosing = parts[parts.insertionIndex { other in other.upperBound <= next }]
-        pending.append(next..<min(end ?? .max, enclosing.upperBound))
+        pending.append(next..<min(end ?? .max, bytes.count))
         budget -= pending[pending.count - 1].count
       }
     }
@@ -98,9 +52,6 @@ package struct ScalarRanges {
       let start = Self.escape(around: found.lowerBound, in: bytes)?.lowerBound ?? found.lowerBound
       let end = Self.escape(around: found.upperBound, in: bytes)?.upperBound ?? found.upperBound
       return [(start..<end).clamped(to: scalar)]
-    }
-    if isJSON, bytes[found].allSatisfy(\.isNameByte), !bytes.at(found.upperBound).isNameByte {
-      return Redactor.isBareMember(found.lowerBound, of: bytes) ? [found] : []
     }
     // A list under the name of a secret holds secrets; a mapping mostly describes one.
     let isList = bytes.has("[", at: found.lowerBound) && !bytes[found].contains(UInt8(ascii: "{"))

@@ -38,7 +38,7 @@ extension SupportBundle.Member {
 
   /// Whether it is one of those documents and whole, or else has a known syntax.
   var canBeRead: Bool {
-    Self.ownDocuments[name]?(bytes) ?? (!isSecret && ScalarRanges(file: name, bytes) != nil)
+    Self.ownDocuments[name]?(bytes) ?? (!isSecret && FileSyntax(file: name, bytes) != nil)
   }
 }
 

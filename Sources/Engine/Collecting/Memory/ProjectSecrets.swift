@@ -51,9 +51,9 @@ struct ProjectSecrets {
   /// What the redactor hides, apart from e-mail addresses and other names, which open nothing.
   private func credentials(in text: String, of path: String) -> [Range<Int>] {
     let bytes = Array(text.utf8)
-    let scalars = ScalarRanges(file: path, bytes)
-    var ranges = redactor.hiddenRanges(in: bytes, within: scalars)
-    if scalars != nil, !SourcePolicy.isCode(path) { ranges += redactor.hiddenRanges(in: bytes) }
+    let syntax = FileSyntax(file: path, bytes)
+    var ranges = redactor.hiddenRanges(in: bytes, as: syntax)
+    if syntax != nil, !SourcePolicy.isCode(path) { ranges += redactor.hiddenRanges(in: bytes) }
     let (named, alone) = (redactor.credentials(in: text), Redactor())
     return ranges.filter { range in
       let part = String(decoding: bytes[range], as: UTF8.self)

@@ -108,7 +108,7 @@ struct EditListWriter {
   private func lines(of path: String, _ bytes: [UInt8]) -> [Line] {
     let plain = TextLines(bytes).plain
     var isHidden = [Bool](repeating: false, count: plain.count)
-    let secrets = redactor?.hiddenRanges(in: plain, within: ScalarRanges(file: path, plain))
+    let secrets = redactor?.hiddenRanges(in: plain, as: FileSyntax(file: path, plain))
     for index in (secrets ?? Placeholder.all(in: plain).map(\.range)).joined() {
       isHidden[index] = true
     }

@@ -16,13 +16,13 @@ package struct PartRedaction {
 
   /// Returns the redacted JSON; a first pass learns passwords that other strings repeat unlabelled.
   package mutating func redacted(_ json: [UInt8]) -> [UInt8] {
-    let texts = Self.texts(in: json).filter { !Self.kept.contains($0.key) }
+    guard let document = JSONDocument(json) else { return redactor.redact(json) }
+    let texts = document.roots.flatMap { root in Self.texts(in: root, key: "", name: "") }
     for text in texts { _ = redactor.redact(text.value, named: text.name) }
-    return json.replacing(
-      ranges: texts.compactMap { text in
+    return document.serialized(
+      replacing: texts.compactMap { text in
         let shown = redactor.redact(text.value, named: text.name)
-        guard shown != text.value else { return nil }
-        return (text.range, JSONValue.string(shown).line)
+        return shown == text.value ? nil : (node: text.node, text: shown)
       })
   }
 
@@ -35,26 +35,25 @@ package struct PartRedaction {
 
   /// A stored text.
   private struct Text {
-    let range: Range<Int>
+    let node: JSONDocument.Node
     let value: String
-    /// The key of the text, or of its list.
-    let key: String
-    /// What may mark it as a secret: the key, or the `name` before a `value`.
+    /// What may mark it as a secret: its key, or the `name` beside a `value`.
     let name: String
   }
 
-  /// The texts of a compact document, in order.
-  private static func texts(in json: [UInt8]) -> [Text] {
-    var (texts, key): ([Text], String) = ([], "")
-    for range in JSONTexts.literals(in: json) {
-      let string = JSONValue(json[range])?.string ?? ""
-      guard json.has(":", at: range.upperBound) else {
-        let label = key == "value" && texts.last?.key == "name" ? texts.last?.value : nil
-        texts.append(Text(range: range, value: string, key: key, name: label ?? key))
-        continue
+  /// The texts at or below a value that are not kept, in order; the items of a list have its key.
+  private static func texts(in node: JSONDocument.Node, key: String, name: String) -> [Text] {
+    switch node.content {
+    case .string:
+      return kept.contains(key) ? [] : [Text(node: node, value: node.string ?? "", name: name)]
+    case .number, .literal: return []
+    case .array(let items): return items.flatMap { item in texts(in: item, key: key, name: name) }
+    case .object(let members):
+      let label = members.first { member in member.key.string == "name" }?.value.string
+      return members.flatMap { member -> [Text] in
+        let key = member.key.string ?? ""
+        return texts(in: member.value, key: key, name: key == "value" ? label ?? key : key)
       }
-      key = string
     }
-    return texts
   }
 }

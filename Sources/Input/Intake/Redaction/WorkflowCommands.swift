@@ -51,7 +51,8 @@ package enum WorkflowCommands {
     if text.hasPrefix("<!DOCTYPE") || text.hasPrefix("<?xml") { return ("&#35;", "&#58;") }
     // No line of a baseline or of JSON begins inside a value.
     if text.hasPrefix("logtriage-templates ") { return ("\\x23", " :") }
-    return (JSONTexts.isDocument(text) ? "\\u0023" : "# ", " :")
+    let isJSON = text.first == "{" || text.first == "["
+    return (isJSON ? "\\u0023" : "# ", " :")
   }
 
   /// Whether `::name` begins after white space and the line has a second `::`; `::1` is an address.

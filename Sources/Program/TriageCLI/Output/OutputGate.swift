@@ -1,5 +1,6 @@
 import Findings
 import Intake
+import JSON
 import Redaction
 
 /// The final filter on a command's output, which removes secrets and terminal control characters.
@@ -53,12 +54,14 @@ enum OutputGate {
   }
 
   private static func shown(_ text: String, _ redactor: inout Redactor?) -> String {
-    guard JSONTexts.isDocument(text), var hiding = redactor else {
+    guard var hiding = redactor, let document = JSONDocument(Array(text.utf8)) else {
       return SanitizedText.lines(redactor?.redact(text) ?? text)
     }
-    let document = JSONTexts.changed(text) { hiding.redact($0) }
+    // A message in a value is hidden as it would be in the text format, and then by its key.
+    let messages = document.serialized { message in hiding.redact(message) }
+    let json = JSONDocument(messages).map(JSONFields.init)?.redacted(by: &hiding) ?? messages
     redactor = hiding
-    return SanitizedText.lines(document)
+    return SanitizedText.lines(String(decoding: json, as: UTF8.self))
   }
 
   /// Notes the source location of each redacted value.

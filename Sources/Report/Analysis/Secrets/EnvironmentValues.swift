@@ -3,6 +3,7 @@ import ComposeFile
 import Docker
 import Findings
 package import Intake
+import JSON
 package import Redaction
 
 /// Applies `EnvironmentPolicy` to the env files of an input.
@@ -94,11 +95,17 @@ package struct EnvironmentValues {
 
   /// Hides the values that are left in the JSON of `docker inspect`, where variables are `"NAME=value"`.
   package func hidden(inInspection json: String, by redactor: inout Redactor) -> String {
-    var text = json
-    for value in values where !value.hasSuffix("\\") && text.containsBytes(of: "=\(value)\"") {
-      text.replace("=\(value)\"", with: "=\(redactor.hide(lines: value))\"")
+    guard let document = JSONDocument(Array(json.utf8)) else { return redactor.hide(lines: json) }
+    // Compose resolves the escapes of a value in double quotes, such as `\n`.
+    let forms = values.flatMap { value in [value, JSONValue("\"\(value)\"".utf8)?.string ?? value] }
+    let longestFirst = forms.distinct().sorted { one, other in one.count > other.count }
+    let hidden = document.serialized { text in
+      guard let value = longestFirst.first(where: { value in text.hasSuffix("=" + value) }) else {
+        return text
+      }
+      return String(text.dropLast(value.count)) + redactor.hide(lines: value)
     }
-    return text
+    return String(decoding: hidden, as: UTF8.self)
   }
 }
 

@@ -11,8 +11,8 @@ enum SecretMarks {
     var scanner = Redactor()
     scanner.hidesUsers = false
     let bytes = Array(texts.joined(separator: "\n").utf8)
-    let scalars = path.flatMap { path in ScalarRanges(file: path, bytes) }
-    var hidden = scanner.hiddenRanges(in: bytes, within: scalars)[...]
+    let syntax = path.flatMap { path in FileSyntax(file: path, bytes) }
+    var hidden = scanner.hiddenRanges(in: bytes, as: syntax)[...]
     return zip(1..., bytes.splitAtLineFeeds()).prefix(texts.count).map { number, slice in
       var line = Briefing.Line(number: number, text: String(decoding: slice, as: UTF8.self))
       hidden = hidden.drop { range in range.upperBound <= slice.startIndex }

@@ -114,6 +114,25 @@ struct RedactedBundleTests {
     #expect(Self.redacted([name: #"{"text":"\#(text)""# + rest])[0].hasSuffix(rest))
   }
 
+  @Test(arguments: [
+    (#"{"password": 48151623, "n": 48151}"#, #"{"password": "<password-1>", "n": 48151}"#),
+    (#"{"password": "ot\"te\nr7"}"#, #"{"password": "<password-1>"}"#),
+    (#"{"pass\u0077ord": "otter7"}"#, #"{"pass\u0077ord": "<password-1>"}"#),
+    (#"["--requirepass", "otter7", "--save"]"#, #"["--requirepass", "<password-1>", "--save"]"#),
+    (#"{"name": "DB_PASS", "value": "otter7"}"#, #"{"name": "DB_PASS", "value": "<password-1>"}"#),
+    (#"{"name": "DB_USER", "value": "otter7"}"#, #"{"name": "DB_USER", "value": "otter7"}"#),
+    (#"{"log": "{\"password\":4815}"}"#, #"{"log": "{\"password\":\"<password-1>\"}"}"#),
+  ])
+  func `A value is redacted by its key before it is serialised`(json: String, shown: String) {
+    #expect(Self.redacted(["a.json": json]) == [shown])
+  }
+
+  @Test func `The hidden ranges of JSON are those of its spelling`() {
+    let bytes = Array(#"{"a": "\u00e9 password=ot\u0074er7 x=1"}"#.utf8)
+    let ranges = Redactor().hiddenRanges(in: bytes, as: FileSyntax(file: "a.json", bytes))
+    #expect(ranges.map { range in Array(bytes[range]) } == [Array(#"ot\u0074er7"#.utf8)])
+  }
+
   @Test(arguments: [("configuration", true), ("ada@example.com", false)])
   func `Only a key that is data is hidden`(key: String, stays: Bool) {
     let json = Self.redacted([".env": "PASSWORD=configuration", "a.json": #"{"\#(key)":1}"#])[1]
