@@ -39,6 +39,7 @@ struct NotificationText {
     if !affected.isEmpty { lines.append("also fails: \(affected.listed(max: 5))") }
     let decisive = report.decisive.first { $0.service == status.name }?.evidence
     lines += explanation(cause, line: decisive, places: report.placeLines(of: status.name), report)
+    lines += Self.notes(report.disclosures)
     let name = ShellWord.quoted(project.isEmpty ? status.name : project)
     lines.append("report: logtriage \(name ?? "")")
     return StackCondition.Trouble(
@@ -66,15 +67,19 @@ struct NotificationText {
     let cause = report.assessment.causes.first { $0.confidence > .possible }
     let lines =
       [headline("FAULTY", "", report.assessment.summary)] + explanation(cause, line: nil, report)
+      + Self.notes(report.disclosures)
     return StackCondition.Trouble(
       cause: cause?.id ?? "", message: message(lines),
       summary: summary(cause, or: report.assessment.summary))
   }
 
-  func trouble(ofStopped status: ServiceStatus, in project: String) -> StackCondition.Trouble {
+  func trouble(ofStopped status: ServiceStatus, in project: String, _ report: TriageReport)
+    -> StackCondition.Trouble
+  {
     let text = "\(status.name) \(status.reason)"
+    let lines = [headline("STOPPED", project, text)] + Self.notes(report.disclosures)
     return StackCondition.Trouble(
-      cause: "stopped", message: message([headline("STOPPED", project, text)]),
+      cause: "stopped", message: message(lines),
       summary: message([text]), isStop: true)
   }
 
@@ -99,7 +104,15 @@ struct NotificationText {
       let (size, unit) = seconds < 120 ? (1, "s") : seconds < 3 * 3600 ? (60, "min") : (3600, "h")
       lines.append("lasted: about \(seconds / size) \(unit)")
     }
-    return message(lines)
+    return message(lines + Self.notes(condition.disclosures))
+  }
+
+  /// What `x-logtriage` has ignored, with a line for each sentence, so that no cut removes its origin.
+  private static func notes(_ disclosures: [String]) -> [String] {
+    disclosures.flatMap { text in
+      text.replacing(". ", with: ".\n").split(separator: "\n").map { sentence in "note: \(sentence)"
+      }
+    }
   }
 
   private func summary(_ cause: FoundCause?, or state: String) -> String {

@@ -45,6 +45,8 @@ struct StackCondition {
   }
 
   var services: [String: Service] = [:]
+  /// Those of the report, which every message repeats.
+  var disclosures: [String] = []
 
   /// The name under which the engine itself is a service.
   static let engine = "the container engine"
@@ -59,6 +61,7 @@ extension StackCondition {
     _ report: TriageReport, containers: [ContainerInspection], deployed: Set<String>,
     _ text: NotificationText
   ) {
+    disclosures = report.disclosures
     let assessment = report.assessment
     let byService = Dictionary(grouping: containers, by: \.service)
     func project(_ service: String) -> String { byService[service]?.first?.project ?? "" }
@@ -78,7 +81,7 @@ extension StackCondition {
           }
       }
       if status.state == .stopped, !isNeeded {
-        service.trouble = text.trouble(ofStopped: status, in: service.project)
+        service.trouble = text.trouble(ofStopped: status, in: service.project, report)
       } else if roots.contains(status.name), status.state != .recovering,
         !Self.runsAfterOneCrash(status, byService[status.name] ?? [])
       {

@@ -51,6 +51,24 @@ struct NotifyTests {
       (MessageDraft.texts(of: [draft], host: "box") { _ in reading } != ["draft"]) == isReplaced)
   }
 
+  @Test(arguments: [["Ignored on request: 1 finding (a/b). It is x-logtriage."], []])
+  func everyMessageSaysWhatWasIgnored(disclosures: [String]) throws {
+    let path = Repository.root.appending(path: "samples/postgres-wrong-password").path()
+    let reading = try TriageKnowledge([:], adding: []).analyze([.path(path)], terminal: terminal)
+    var report = reading.outcome.report.answered()
+    report.disclosures = disclosures
+    let text = NotificationText(host: "box")
+    let condition = StackCondition(report, containers: [], deployed: [], text)
+    let stopped = ServiceStatus(name: "api", state: .stopped, reason: "")
+    let messages: [String] = [
+      try #require(condition.services["api"]?.trouble?.message), text.trouble(of: report).message,
+      text.trouble(ofStopped: stopped, in: "", report).message,
+      text.recovery(.init(project: "", services: ["api"], ended: []), in: condition),
+    ]
+    let note = "\nnote: Ignored on request: 1 finding (a/b).\nnote: It is x-logtriage."
+    #expect(messages.allSatisfy { message in message.contains(note) != disclosures.isEmpty })
+  }
+
   @Test func aDangerousFixIsMarked() throws {
     #expect(try messages(of: "async-replication-disabled").joined().contains("fix: (danger: "))
   }
