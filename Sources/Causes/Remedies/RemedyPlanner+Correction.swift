@@ -25,8 +25,8 @@ extension RemedyPlanner {
     if let caution = correction.caution {
       remedy.effect.add(RemedyEffect.Concern(caution))
     } else if !files.isEmpty {
-      // Another command or another image does other things, which only the user can agree to.
-      remedy.effect.raise(to: .needsAnswer)
+      remedy.effect.requireAnswer(
+        because: "the edit changes what a service runs or reads, and only you know what was meant")
     }
     // A build or a start that now succeeds has proven the edit, whatever the program does next.
     remedy.effect.isProvenByFiles = correction.isOfFailedBuild || service == nil

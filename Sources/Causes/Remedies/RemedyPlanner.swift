@@ -260,7 +260,8 @@ package struct RemedyPlanner {
   func decide(_ remedy: inout Remedy, _ files: [String: [UInt8]], for cause: FoundCause?) {
     guard !remedy.operations.isEmpty else { return }
     if !files.isEmpty, remedy.operations.contains(where: \.builds) {
-      remedy.effect.raise(to: .needsAnswer)
+      remedy.effect.requireAnswer(
+        because: "it builds a new image, which may also get other edits and newer packages")
     }
     let edited = files.isEmpty ? text.project : text.project(with: files)
     let changed = files.isEmpty ? [] : text.servicesChanged(by: files)

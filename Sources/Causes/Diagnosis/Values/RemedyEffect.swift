@@ -65,6 +65,8 @@ package struct RemedyEffect: Equatable, Sendable {
   package var kind: Kind
   private var lesserKinds: Set<Kind> = []
   package var concerns: [Concern] = []
+  /// Why it needs an answer even without a concern, as a clause: `it builds a new image`.
+  package private(set) var reasonToAsk: String?
   /// What a revert does, without a value: `removes 8 lines (gzip, deny and 3 more)`.
   package var summary: String?
   /// How many of the user's lines a revert removes, and how many former ones it restores.
@@ -87,6 +89,12 @@ package struct RemedyEffect: Equatable, Sendable {
   package mutating func raise(to other: Kind) {
     lesserKinds.insert(min(kind, other))
     kind = max(kind, other)
+  }
+
+  /// Requires an answer, for a reason that only a refusal has to tell; the first reason counts.
+  package mutating func requireAnswer(because reason: String) {
+    reasonToAsk = reasonToAsk ?? reason
+    raise(to: .needsAnswer)
   }
 
   package mutating func add(_ concern: Concern) {

@@ -70,8 +70,11 @@ package struct ProposalPlanner {
   }
 
   private func effect(of change: ProjectChange, by author: Remedy.Author) -> RemedyEffect {
-    // The user has written or read a patch; a model's diff may stem from a line in the log.
-    var effect = RemedyEffect(author == .patch ? .corrects : .needsAnswer)
+    var effect = RemedyEffect()
+    // The user has written or read a patch.
+    if author != .patch {
+      effect.requireAnswer(because: "a model wrote the diff, and a log line may have misled it")
+    }
     let lasting = LastingChanges(
       change: change, clusterNodes: evidence.clusterNodes, assessment: assessment)
     for sentence in lasting.sentences {

@@ -74,6 +74,22 @@ extension FixDiagnosis {
     consent.covers(remedy.effect) && (consent == .asked || disturbed(by: remedy).isEmpty)
   }
 
+  /// Why `--yes` does not cover a remedy, and what does; nil if it is covered, or was not given.
+  func refusal(of remedy: Remedy) -> String? {
+    guard consent != .asked, !permits(remedy) else { return nil }
+    let effect = remedy.effect
+    guard effect.kind != .irreversible else { return "--yes does not cover what cannot be undone." }
+    let options = disturbed(by: remedy).isEmpty ? effect.options : nil
+    let wayOn =
+      options.map { words in "To agree, use \(words.joined(separator: " "))." }
+      ?? "Confirm it in a terminal, or carry out the steps yourself."
+    let reason =
+      effect.reasonToAsk.map { clause in "because \(clause)" }
+      ?? (warnings(about: remedy).isEmpty
+        ? "because it does more than correct a value" : "for the reason above")
+    return "--yes does not cover this, \(reason). \(wayOn)"
+  }
+
   /// The `fix --apply` command with all options that a remedy needs.
   package func command(applying remedy: Remedy, by fix: String) -> String {
     let obstacles = Set(accepted.union(remedy.obstacles.map(\.kind)).map(\.option)).sorted()

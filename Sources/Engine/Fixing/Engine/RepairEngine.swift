@@ -238,10 +238,7 @@ package final class RepairEngine {
       abandon(keepsProven: false)
       guard result.leftovers.isEmpty, result.rollbackLoss == nil else { break }
     }
-    if let withheld, withheld.effect.options == nil, diagnosis.consent != .asked {
-      user.show(
-        "", "--yes does not cover this. Confirm it in a terminal, or carry out the steps yourself.")
-    }
+    if let refusal = withheld.flatMap(diagnosis.refusal(of:)) { user.show("", redacted(refusal)) }
     end.continuation = withheld.map(continuation)
     return (end, nil)
   }

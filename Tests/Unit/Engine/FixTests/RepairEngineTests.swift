@@ -83,6 +83,15 @@ struct RepairEngineTests {
     #expect(site.starts.isEmpty == (kind != .corrects))
   }
 
+  @Test(arguments: [(Consent.given([]), true), (.asked, false)])
+  func aRefusalOfYesGivesItsReason(consent: Consent, isRefused: Bool) throws {
+    let site = try Site([Site.remedy("right\n")])
+    site.trials[0].effect.requireAnswer(because: "it builds")
+    site.consent = consent
+    _ = try site.repair()
+    #expect(site.output.contains("--yes does not cover this, because it builds.") == isRefused)
+  }
+
   @Test func theConsentForAClusterDoesNotCoverARevert() throws {
     let site = try Site([Site.remedy("right\n", .reverts)])
     site.trials[0].effect.raise(to: .interruptsCluster)
