@@ -37,7 +37,13 @@ package struct RepairStatus: Sendable {
     let failing = proof.serviceNames.compactMap(now.status).first { status in
       status.state == .failing
     }
-    if let name = opening.intersection(proof.serviceNames).min() {
+    let looping = proof.serviceNames.compactMap(now.status).first { status in
+      status.basis == .crashLoop && !opening.contains(status.name)
+        && !opening.contains { server in now.mayWait(status.name, for: server) }
+    }
+    if let looping, !opening.isEmpty {
+      result = ProofResult(state: .failing, sentences: ["\(looping.name) \(looping.reason)."])
+    } else if let name = opening.intersection(proof.serviceNames).min() {
       result = ProofResult(state: .untried, sentences: ["\(name) is still starting."])
     } else if let failing, [.recovered, .untried].contains(result.state) {
       result = ProofResult(state: .failing, sentences: ["\(failing.name) \(failing.reason)."])

@@ -19,6 +19,7 @@ struct RepairWatch {
   private let startTimeout: Double
   private let isMigration: Bool
   private var progress: RepairProgress
+  private var crashLoops: CrashLoops = CrashLoops()
   /// The seconds from the attempt to the first look, or to the last that saw a service starting.
   private var settledAfter: Double?
 
@@ -73,21 +74,29 @@ struct RepairWatch {
     if remedy.isFinal { return progress.observe(verified: now?.assessment, after: seconds) }
     guard let now else { return progress.observe(nil, after: seconds) }
 
-    var starting = startingService(in: now)
+    let opening = now.starting.union(
+      likelyServers.intersection(now.running).filter { name in now.listens(name) == false })
+    let looping = crashLoops.observe(
+      remedy.started, in: now, opening: opening.union(proof.earlier.closedServers(in: now)))
+    var starting = looping.isEmpty ? startingService(in: now) : nil
     let settled = starting == nil ? settledAfter ?? seconds : seconds
     let settledTime = Timestamp(nanoseconds: since.nanoseconds + Int64(settled * 1e9))
     let seen = proof.result(
       in: now, since: since, settled: settledTime, after: seconds, isConfirmed: isConfirmed)
-    if seen.state == .untried { starting = starting ?? unopenedServer(in: now) }
+    if seen.state == .untried, looping.isEmpty { starting = starting ?? unopenedServer(in: now) }
     settledAfter = starting == nil ? settled : seconds
-    let hasCrashed = !now.crashed.isDisjoint(with: remedy.started)
+    let hasCrashed = !looping.isEmpty || !now.crashed.isDisjoint(with: remedy.started)
     isReady = starting == nil && !hasCrashed
     // Clients fail while their server starts; a server that never opens its port again is lost.
     result = starting == nil || !proof.earlier.closedServers(in: now).isEmpty ? seen : nil
 
     let assessment = assessmentOfNewRun(now, seen)
     if let starting {
-      summary = "\(starting) is still starting."
+      let crashed = now.crashed.intersection(remedy.started).subtracting([starting]).min()
+      summary =
+        "\(starting) is still starting." + (crashed.map { " Meanwhile, \($0) has exited." } ?? "")
+    } else if let name = looping.min(), assessment.verdict != .faulty {
+      summary = "\(name) keeps crashing."
     } else if seen.state != .recovered, assessment.verdict != .faulty {
       summary = seen.sentences.joined(separator: " ")
     }
