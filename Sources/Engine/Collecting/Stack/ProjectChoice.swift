@@ -50,18 +50,23 @@ package struct ProjectChoice: Equatable, Sendable {
   }
 
   /// Finds the folder of the first named file, or the nearest one at or above with a compose file.
+  ///
+  /// Without either, it takes the only compose file in the folder, whatever that is called.
   package init?(from start: String, options: Options = Options(), _ environment: [String: String]) {
     func absolute(_ path: String) -> String {
       let whole = path.hasPrefix("/") ? path : "\(start)/\(path)"
       return FolderProject.resolved(whole.folderPrefix) + "/" + (whole.lastPathPart ?? "")
     }
     let listed = environment["COMPOSE_FILE"]?.split(separator: ":").map(String.init) ?? []
-    let files = (options.files.isEmpty ? listed : options.files).map(absolute)
+    var files = (options.files.isEmpty ? listed : options.files).map(absolute)
     let parts = FolderProject.resolved(start).split(separator: "/")
     let above = (0...parts.count).reversed().map { "/" + parts.prefix($0).joined(separator: "/") }
-    guard
-      let folder = files.first.map({ FolderProject.resolved($0.folderPrefix) })
-        ?? above.first(where: FolderProject.isProject)
+    let nearest = files.isEmpty ? above.first(where: FolderProject.isProject) : nil
+    // A project that `-p` names is looked up in the engine, which knows its files.
+    if files.isEmpty, nearest == nil, options.name == nil {
+      files = Self.unusuallyNamedFile(in: start).map { name in [absolute(name)] } ?? []
+    }
+    guard let folder = files.first.map({ FolderProject.resolved($0.folderPrefix) }) ?? nearest
     else { return nil }
     self.folder = folder
     self.options = options
@@ -72,17 +77,16 @@ package struct ProjectChoice: Equatable, Sendable {
     name = options.name ?? environment["COMPOSE_PROJECT_NAME"].flatMap { $0.isEmpty ? nil : $0 }
   }
 
-  /// The project of the only compose file in a folder, whose name Compose takes only with `-f`.
+  /// The only compose file in a folder, whose name Compose takes only with `-f`.
   ///
   /// Of several, only one that is a usual name in another case counts: `Docker-compose.yml`.
-  init?(unusuallyNamedIn folder: String, _ environment: [String: String]) {
+  private static func unusuallyNamedFile(in folder: String) -> String? {
     let names = ((try? FileSystem.names(in: folder, limit: 500)) ?? []).filter { name in
       name.lowercased().matches(glob: "*compose*.y*ml") && !name.lowercased().contains("override")
     }
     let usual = names.filter { name in ProjectFiles.names.contains(name.lowercased()) }
     let candidates = usual.isEmpty ? names : usual
-    guard candidates.count == 1 else { return nil }
-    self.init(from: folder, options: Options(files: candidates), environment)
+    return candidates.count == 1 ? candidates[0] : nil
   }
 
   /// The project with the files that its containers were made from; nil if the engine has none.

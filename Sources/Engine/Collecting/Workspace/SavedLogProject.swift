@@ -24,8 +24,7 @@ package struct SavedLogProject {
   /// The compose project at or above a folder, or else that folder with its Dockerfiles.
   package init?(at start: String, _ environment: [String: String]) {
     self.environment = environment
-    choice =
-      ProjectChoice(from: start, environment) ?? ProjectChoice(unusuallyNamedIn: start, environment)
+    choice = ProjectChoice(from: start, environment)
     folder = ProjectFolder(choice?.folder ?? start)
     guard ReadableFolders(environment).contains(folder.path) else { return nil }
   }

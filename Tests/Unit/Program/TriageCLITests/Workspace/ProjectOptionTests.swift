@@ -1,5 +1,6 @@
 @testable import Monitoring
 @testable import TriageCLI
+import Collecting
 import Foundation
 import Live
 import TestSupport
@@ -39,6 +40,17 @@ struct ProjectOptionTests {
     #expect(outcome.status == (exists ? 0 : 2), "\(outcome.errors)")
     let saved = "tar -tf a.tar > list 2>&1 && grep -q logs/api list && ! grep -q logs/web list"
     #expect(try (project.shell(saved) == 0) == exists)
+  }
+
+  @Test(
+    arguments: [
+      (["compose.prod.yml"], ["compose.prod.yml"]), (["compose.prod.yml", "compose.yml"], []),
+      (["compose.prod.yml", "compose.dev.yml"], nil),
+    ] as [([String], [String]?)])
+  func theOnlyComposeFileNeedsNoOption(names: [String], named: [String]?) throws {
+    let folder = try TemporaryFolder()
+    for name in names { try folder.write(name, "services: {}\n") }
+    #expect(ProjectChoice(from: folder.path, [:])?.options.files == named)
   }
 
   /// A bundle without the env file that its container was made with, and that file beside it.
