@@ -217,8 +217,9 @@ package struct EnvironmentDraft {
         texts[slot.file].write(slot.name, written)
         filled.append(slot.name)
       } else {
-        fill(
-          slot, with: ownFirst.firstResult { service in values.ownAddress(slot.name, of: service) })
+        let own = ownFirst.firstResult { service in values.ownAddress(slot.name, of: service) }
+        let neighbours = texts[slot.file].names + reads(from: path).map(\.name)
+        fill(slot, with: own ?? values.listeningPort(slot.name, in: path, beside: neighbours))
       }
     }
   }

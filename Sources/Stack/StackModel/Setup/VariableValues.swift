@@ -157,15 +157,42 @@ struct VariableValues {
     if words == ["ALLOWED", "HOSTS"] { return "localhost" }
     let mappings = service.node["ports"]?.items ?? []
     guard let mapping = mappings.first(where: { item in item.variables.map(\.name).contains(name) })
-    else {
-      return words == ["PORT"] && service.ports.count == 1
-        ? "\(service.ports[0].target.lowerBound)" : nil
-    }
+    else { return nil }
     let other = mapping.text?.split(separator: ":").last.flatMap { side in Int(side) }
     let exposed = stack.build(of: service.name)?.image?.last("EXPOSE").flatMap { step in
       Int(step.instruction.arguments)
     }
     return (other ?? service.product?.ports.first ?? exposed).map(String.init)
+  }
+
+  /// The port on which the services that get a variable such as `PORT` have to listen.
+  ///
+  /// Nil if the name may mean a server's port. `neighbours` are the other variables of its file.
+  func listeningPort(_ name: String, in file: String, beside neighbours: [String]) -> String? {
+    let words = KeyWords.of(name)
+    guard words.filter({ word in !Self.neutralWords.contains(word) }) == ["PORT"] else {
+      return nil
+    }
+    let readers = stack.services.filter { service in
+      service.product == nil && !service.ports.isEmpty
+        && !names(of: name, in: file, for: service).isEmpty
+    }
+    let ports = Set(readers.flatMap(\.ports).map { port in String(port.target.lowerBound) })
+    guard ports.count == 1, let port = ports.first else { return nil }
+    // `HOST`, `PORT`, `USER` and `PASSWORD` together are the address of a server.
+    let isOfLogin = neighbours.map(KeyWords.of).contains { other in
+      [SettingRole.user, .password].contains { role in
+        role.families(of: other).contains { family in family.words.isEmpty }
+      }
+    }
+    // A command that names the port itself needs the variable for something else.
+    let isInCommand = readers.contains { service in
+      let ofImage = stack.build(of: service.name)?.image?.command?.words ?? []
+      return (service.command == nil ? ofImage : service.commandWords).contains { word in
+        word.split { character in !character.isNumber }.contains(port[...])
+      }
+    }
+    return words.count == 1 && (isOfLogin || isInCommand) ? nil : port
   }
 
   /// Whether a name is that of a key with which an application signs its own sessions.

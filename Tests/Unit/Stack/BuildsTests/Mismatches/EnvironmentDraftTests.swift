@@ -43,6 +43,22 @@ struct EnvironmentDraftTests {
     #expect(lines(reads: [name]).last == "# \(name)=")
   }
 
+  @Test(
+    arguments: [
+      ("api: {build: ., env_file: .env, ports: ['80:80']}", ["PORT", "DB_USER"], "PORT=80"),
+      ("api: {build: ., env_file: .env, ports: ['80:80']}", ["PORT", "USER"], "# PORT="),
+      ("api: {build: ., env_file: .env, ports: ['80:80'], command: s -b :80}", ["PORT"], "# PORT="),
+      ("api: {build: ., env_file: .env}\n  web: {image: a, ports: ['80:80']}", ["PORT"], "# PORT="),
+    ] as [(String, [String], String)])
+  func aPortIsTheServicesOwnOnlyIfItCanMeanNoOther(services: String, reads: [String], line: String)
+  {
+    var facts = SetupFacts()
+    facts.variables["api"] = reads.map { name in SetupFacts.Variable(name, hasDefault: false) }
+    let project = WrittenProject("FROM python", files: ["compose.yaml": "services:\n  \(services)"])
+    let text = EnvironmentDraft(for: project.stack, facts).files[".env"] ?? []
+    #expect(String(decoding: text, as: UTF8.self).hasPrefix(line + "\n"))
+  }
+
   @Test func aServerWithDataGetsNoNewSecret() {
     #expect(
       lines(reads: ["DATABASE_URL", "SECRET_KEY"], hasData: true) == [
