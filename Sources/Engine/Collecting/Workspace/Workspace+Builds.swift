@@ -33,6 +33,8 @@ extension Workspace {
       return CollectedStack.Member(name: path, bytes: bytes)
     }
     listing = folder.listing
+    let ignored = built.flatMap { service in folder.ignoredSources(of: service, in: project) }
+    listing?.ignoredSources = ignored.isEmpty ? nil : ignored.distinct()
     buildFiles = members.map(\.name)
     return members
   }
@@ -59,5 +61,20 @@ extension Workspace {
       return plan != nil
     }
     return built < time
+  }
+}
+
+extension ProjectFolder {
+  /// The paths that the build of a service copies, and that no clone has, since git ignores them.
+  fileprivate func ignoredSources(of service: ComposeService, in project: ComposeProject)
+    -> [String]
+  {
+    guard let build = project.buildOptions(of: service).flatMap(self.build) else { return [] }
+    let copies = build.neededStages.flatMap(\.steps).compactMap(\.copy)
+    let paths = copies.filter { copy in copy.from == nil }.flatMap(\.sources).filter(\.isLiteral)
+      .map { source in build.projectPath(source.path) }
+    return paths.filter { path in !exists(path) }.prefix(8).filter { path in
+      sources(of: project).isIgnoredByGit(absent: path)
+    }
   }
 }

@@ -41,6 +41,25 @@ final class IgnoredFiles {
     }
   }
 
+  /// Whether git would ignore a file or a folder at a path that does not exist.
+  ///
+  /// The list of git has only existing paths, so the ignore files decide.
+  func wouldContain(_ path: String) -> Bool {
+    let names = path.split(separator: "/").map(String.init)
+    guard !path.hasPrefix("/"), !names.contains(".."), names.count <= Self.maxDepth else {
+      return false
+    }
+    var rules = rules(above: root, upTo: GitCheckout(at: root, environment)?.root ?? root)
+    var folder = root
+    for (index, name) in names.enumerated() {
+      rules.add(Self.text(at: folder + "/.gitignore"), in: folder)
+      if rules.ignores(name, in: folder, isFolder: true) { return true }
+      if index == names.count - 1 { return rules.ignores(name, in: folder, isFolder: false) }
+      folder = ImagePath.joined(folder, name)
+    }
+    return false
+  }
+
   private func source(for folder: String) -> Source {
     if let known = sources[folder] { return known }
     guard !folder.hasPrefix("/"), folder.split(separator: "/").count <= Self.maxDepth,

@@ -87,6 +87,9 @@ package final class SourceFolder {
     !policy.isStackSetting(path) && ignored.contains(path, isFolder: false)
   }
 
+  /// Whether git ignores a path that does not exist, which is then absent from every clone.
+  package func isIgnoredByGit(absent path: String) -> Bool { ignored.wouldContain(path) }
+
   /// Whether a file that was found in a mounted folder must stay out of the evidence.
   package func withholdsMounted(_ path: String) -> Bool {
     !policy.namedFiles.contains(path)

@@ -15,6 +15,8 @@ package struct ProjectListing: Codable, Equatable, Sendable {
   package var nonExecutableScripts: [String] = []
   /// The links, and the folders that were not entered; empty text stands for the project's folder.
   package var unvisited: [String]
+  /// The sources of `COPY` that do not exist and that git ignores; nil if there are none.
+  package var ignoredSources: [String]?
 
   /// Some files of a project, which may have others.
   package init(someFiles: [String] = []) {

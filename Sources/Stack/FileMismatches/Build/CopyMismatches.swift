@@ -96,13 +96,16 @@ struct CopyMismatches {
     let path = build.projectPath(source)
     if let lock = LockFile(path) {
       mismatch.correction = lock.correction
-    } else if let template = build.listing.template(of: path) {
+    } else if let template = build.listing.template(near: path) {
       mismatch.correction = FileCorrection("Create \(path) from \(template), and check its values")
       mismatch.correction?.command = (["cp", "-n", "./" + template, "./" + path], "")
     } else {
       let others = namesakes(of: source)
       if !others.isEmpty { mismatch.statement += ", only \(others.listed(max: 3))" }
       mismatch.correction = FileCorrection("Create \(path) before the build, or correct that path")
+    }
+    if build.listing.ignoredSources?.contains(path) == true {
+      mismatch.statement += "; git ignores \(path), so a clone does not have it"
     }
     return mismatch
   }
