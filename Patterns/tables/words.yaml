@@ -132,6 +132,9 @@
   words: ["<", your_, your-, "your ", changeme, change_me, change-me, changethis, change_this, replace_, replace-, xxx, "..."]
 - name: setup/neutral-words
   words: [APP, SERVER, DJANGO, FLASK, SQLALCHEMY, CELERY, TYPEORM]
+# A project may call itself `redis-py` in its messages, and its package only `redis`.
+- name: setup/project-name-endings
+  words: ["-py"]
 - name: setup/own-secret-words
   words: [SECRET, KEY, BASE, DJANGO, FLASK, JWT, SESSION, COOKIE, CSRF, ACCESS, REFRESH, TOKEN, NEXTAUTH]
 # A server logs one of these when it starts, and then handles requests anyway.

@@ -1,5 +1,6 @@
 import Basics
 import Builds
+import BuiltInPatterns
 import Diagnosis
 import Docker
 import FileMismatches
@@ -47,8 +48,9 @@ struct NeededVersions: CauseSource {
 
   /// The one line of a manifest, or else of the Dockerfile, that gives the package a version.
   private func pin(of logged: String, in service: String) -> Pin? {
-    // A project may call itself `redis-py` or `node-fetch`, and its package only `redis`.
-    let names = [logged, logged.replacing("-py", with: ""), logged.replacing("_", with: "-")]
+    let shortened = BuiltInPatterns.words("setup/project-name-endings").filter(logged.hasSuffix)
+      .map { ending in String(logged.dropLast(ending.count)) }
+    let names = [logged, logged.replacing("_", with: "-")] + shortened
     func version(_ range: some StringProtocol) -> String {
       String(range.drop { !$0.isNumber }.prefix { $0.isNumber || $0 == "." })
     }
