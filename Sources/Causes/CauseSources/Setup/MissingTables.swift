@@ -36,7 +36,9 @@ struct MissingTables: CauseSource {
     let isMounted = stack.model.service(named: service)?.volumes.compactMap(\.projectSource)
       .contains { folder in folder.isEmpty || migration.changedModel?.isWithin(folder) == true }
     candidate.advise(
-      Remedy(writing: migration, of: service, isMounted: isMounted == true, in: stack.known)
+      Remedy(
+        writing: migration, of: service, isMounted: isMounted == true,
+        isRunning: isRunning(service), in: stack.known)
         ?? Remedy(
           migration, of: service, database: databases.count == 1 ? databases.first : nil,
           isRunning: isRunning(service), in: stack.known))

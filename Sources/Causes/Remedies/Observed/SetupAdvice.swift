@@ -102,7 +102,7 @@ extension Remedy {
   /// Writes the migration for a changed model, and runs it; nil if the project has that migration.
   package init?(
     writing migration: SetupFacts.Migration, of service: String, isMounted: Bool,
-    in stack: Deployment
+    isRunning: Bool, in stack: Deployment
   ) {
     guard let model = migration.changedModel, let writing = migration.writingWords else {
       return nil
@@ -123,8 +123,16 @@ extension Remedy {
         )
       ]
         + Self.renewing([service], building: [service], in: stack)
+    var run = Step("Read the new migration, and run it", command: command(migration.words))
+    // As a third step, the start would keep a report from showing any of the commands.
+    if !isRunning {
+      run.task = "Read the new migration, run it, and start \(service)"
+      if let migrate = run.command, let start = ShellWord.line(stack.compose + ["start", service]) {
+        run.command = migrate + "\n" + start
+      }
+    }
     self.init(
-      write + [Step("Read the new migration, and run it", command: command(migration.words))],
+      write + [run],
       danger: "A generated migration may drop a renamed column with its data. Read it first.")
   }
 
