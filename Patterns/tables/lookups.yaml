@@ -64,6 +64,43 @@
     - 'create table `{name:host}`'
     - '__tablename__ = "{name:host}"'
     - "__tablename__ = '{name:host}'"
+# own: only the failing service's code counts. keys: a string after one of these keys is a use. capitals: the name has no
+# lower-case letter. The compose file defines the hosts and the variables.
+- wording: unknown-host
+  noun: host
+  match:
+    - 'could not translate host name "{name:host}"'
+    - "Failed to resolve '{name:host}'"
+    - "failed to resolve host '{name:host}'"
+    - 'getaddrinfo ENOTFOUND {name:host}'
+    - 'getaddrinfo EAI_AGAIN {name:host}'
+    - 'getaddrinfo for {name:host} failed'
+    - 'dial tcp: lookup {name:host}'
+    - 'UnknownHostException: {name:host}'
+    - "Unknown server host '{name:host}'"
+    - "Unknown MySQL server host '{name:host}'"
+    - "connect to MySQL server on '{name:host}' ([Errno -"
+    - 'Error -{:int} connecting to {name:host}:'
+    - 'Could not resolve host: {name:host}'
+  used: [['://', ':'], ['://', '/'], ['://', '"'], ['://', "'"], ['@', ':'], ['@', '/'], ['host=', ' '], ['host=', ';']]
+  keys: [host, hostname, server, addr, address]
+  own: true
+- wording: unknown-variable
+  noun: variable
+  match: ["KeyError: '{name:host}'", 'key not found: "{name:host}"', 'UndefinedValueError: {name:host} not found',
+    'Set the {name:host} environment variable']
+  used: [['environ["', '"'], ["environ['", "'"], ['env("', '"'], ["env('", "'"], ['env.fetch("', '"'], ["env.fetch('", "'"],
+    ['environ.get("', '"'], ["environ.get('", "'"], ['config("', '"'], ["config('", "'"]]
+  own: true
+  capitals: true
+- wording: unknown-setting
+  noun: setting
+  match: ["KeyError: '{name:host}'", "has no attribute '{name:host}'"]
+  used: [['settings.', ''], ['config.', ''], ['config["', '"'], ["config['", "'"], ['settings["', '"'], ["settings['", "'"]]
+  defined: ['^{name:host} = ', '^{name:host}=', '^{name:host}: ', '["{name:host}"] = ', "['{name:host}'] = ",
+    "did you mean: '{name:host}'"]
+  own: true
+  capitals: true
 
 - wording: missing-column
   match:

@@ -7,7 +7,7 @@ import Intake
 import Remedies
 import StackModel
 
-/// Corrects an unknown task, module or table in the code, where exactly one similar name is defined.
+/// Corrects an unknown name in the code, such as a table or a host, where exactly one similar name is defined.
 struct MisspeltNames: CauseSource {
   let stack: ObservedStack
 
@@ -19,7 +19,32 @@ struct MisspeltNames: CauseSource {
       else { return nil }
       return candidate(for: name, wording, at: line)
     }
-    return [found].compactMap(\.self)
+    return [found ?? misspeltVariable(behind: line, of: error)].compactMap(\.self)
+  }
+
+  /// The variable of the settings that nearly is the one which the code misses.
+  ///
+  /// An error with the class of a missing setting gets this edit from its own cause.
+  private func misspeltVariable(behind line: DecisiveLine, of error: IncidentError) -> Candidate? {
+    guard error.failureClass != .settingMissing, let place = line.places.first,
+      let replacement = place.replacement, case let missing = stack.faultyVariables(in: line),
+      missing.count == 1, missing[0].state == .missing, replacement.contains(missing[0].name),
+      var rows = stack.evidence.readFile(place.file)?.splitAtLineFeeds(),
+      rows.indices.contains(place.line - 1), rows[place.line - 1].starts(with: place.text.utf8)
+    else { return nil }
+    let name = missing[0].name
+    rows[place.line - 1].replaceSubrange(
+      rows[place.line - 1].prefix(place.text.utf8.count).indices, with: replacement.utf8)
+    var candidate = Candidate(
+      .misspelt, "\(name) is not set, but \(place.location) sets \(place.marked)", link: .named,
+      service: line.service, confidence: .likely, failureClass: .settingMissing)
+    candidate.cause.objects = [name]
+    candidate.quote(line.evidence)
+    var correction = FileCorrection("Change \(place.marked) to \(name) in \(place.location)")
+    correction.files = [place.file: Array(rows.joined(separator: [0x0A]))]
+    correction.needsBuild = false
+    candidate.repair = .corrected(correction, service: line.service)
+    return candidate
   }
 
   private func candidate(

@@ -3,7 +3,7 @@ import FileMismatches
 import Findings
 import StackModel
 
-/// Looks for the one defined name that an unknown task, module or table nearly is.
+/// Looks for the one defined name that an unknown name, such as that of a table, nearly is.
 struct NameSearch {
   /// The files that may be quoted, with their lines.
   let files: [(path: String, lines: [String])]
@@ -14,14 +14,30 @@ struct NameSearch {
   private static let maxUses: Int = 8
 
   /// Nil if the name itself is defined, or if none or several are similar.
-  func intendedName(for wrong: String, _ wording: LookupWording) -> String? {
+  ///
+  /// `given` are the names of this kind that the compose file defines.
+  func intendedName(for wrong: String, _ wording: LookupWording, given: [String] = []) -> String? {
     // Without a dot, a module may be a package that is not installed.
-    guard wrong.count >= Self.minLength, !wording.isDotted || wrong.contains(".") else {
-      return nil
+    guard !wording.isDotted || wrong.contains(".") else { return nil }
+    let texts = wording.isDotted ? log : files.flatMap(\.lines) + log
+    // `LIMITS = settings.LIMIT` defines no setting that the line could have meant.
+    let defined = texts.compactMap { line in
+      wording.definedName(in: line).flatMap { name in
+        wording.replacing(wrong, with: "", in: line) == nil || name == wrong ? name : nil
+      }
     }
-    let lines = wording.isDotted ? log : files.flatMap(\.lines)
-    let defined = (dottedNames(like: wrong, wording) + lines.compactMap(wording.definedName))
-      .distinct { name in name.lowercased() }
+    let right = Self.onlySimilarName(
+      to: wrong, among: given + dottedNames(like: wrong, wording) + defined)
+    // Either spelling of a variable may be the wrong one, unless the code also reads the other.
+    return right.flatMap { name in
+      wording != .unknownVariable || !lines(using: name, wording).isEmpty ? name : nil
+    }
+  }
+
+  /// Nil if the name is among the others, or if none or several of them are similar.
+  static func onlySimilarName(to wrong: String, among names: [String]) -> String? {
+    guard wrong.count >= minLength else { return nil }
+    let defined = names.distinct { name in name.lowercased() }
     guard !defined.contains(where: { name in name.lowercased() == wrong.lowercased() }) else {
       return nil
     }
@@ -35,13 +51,17 @@ struct NameSearch {
 
   /// The lines that use a name; empty if they are too many for a typing error.
   func uses(of wrong: String, _ wording: LookupWording) -> [(file: String, line: Int)] {
-    let found = files.flatMap { file in
+    let found = lines(using: wrong, wording)
+    return found.count <= Self.maxUses ? found : []
+  }
+
+  private func lines(using name: String, _ wording: LookupWording) -> [(file: String, line: Int)] {
+    files.flatMap { file in
       file.lines.indices.filter { index in
-        file.lines[index].containsBytes(of: wrong)
-          && wording.replacing(wrong, with: "", in: file.lines[index]) != nil
+        file.lines[index].containsBytes(of: name)
+          && wording.replacing(name, with: "", in: file.lines[index]) != nil
       }.map { index in (file: file.path, line: index + 1) }
     }
-    return found.count <= Self.maxUses ? found : []
   }
 
   /// The modules, or for a task their functions, with as many parts as a name has.

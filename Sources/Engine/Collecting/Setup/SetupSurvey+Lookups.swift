@@ -15,7 +15,11 @@ extension SetupSurvey {
     .Misspelling]
   {
     let unknown = LookupWording.unknownNames.flatMap { wording in
-      wording.names(in: log).prefix(Self.maxNames).map { name in (name: name, wording: wording) }
+      wording.names(in: log).filter(wording.admits).prefix(Self.maxNames).filter { name in
+        // Most such errors are no misspellings, which then shows without reading any file.
+        guard let given = givenNames(wording, for: service) else { return true }
+        return NameSearch.onlySimilarName(to: name, among: given) != nil
+      }.map { name in (name: name, wording: wording) }
     }
     guard !unknown.isEmpty else { return [] }
     let sources = project.services.prefix(16).map { other in (other, self.sources(of: other)) }
@@ -31,9 +35,13 @@ extension SetupSurvey {
         )
       }
     }
-    let search = NameSearch(files: files, log: Self.messages(in: log))
+    let (own, messages) = (Set(self.sources(of: service)), Self.messages(in: log))
     return unknown.compactMap { wrong, wording in
-      guard let right = search.intendedName(for: wrong, wording) else { return nil }
+      let search = NameSearch(
+        files: files.filter { path, _ in !wording.isOfOwnCode || own.contains(path) }, log: messages
+      )
+      let given = givenNames(wording, for: service) ?? []
+      guard let right = search.intendedName(for: wrong, wording, given: given) else { return nil }
       let uses = search.uses(of: wrong, wording).map { file, line in
         let readers = sources.filter { _, paths in paths.contains(file) }
         return SetupFacts.Use(file: file, line: line, services: readers.map(\.0.name))
@@ -42,6 +50,19 @@ extension SetupSurvey {
         ? nil
         : SetupFacts.Misspelling(
           wrong, for: right, wording: wording.rawValue, service: service.name, uses: uses)
+    }
+  }
+
+  /// The names that the compose file defines for a service; nil for a kind that the code defines.
+  private func givenNames(_ wording: LookupWording, for service: ComposeService) -> [String]? {
+    switch wording {
+    case .unknownHost:
+      project.services.flatMap { other -> [String] in
+        let names: [String?] = [other.name, other.containerName?.value, other.hostname?.value]
+        return names.compactMap(\.self) + other.networks.flatMap(\.aliases)
+      }
+    case .unknownVariable: service.environment.map(\.name)
+    default: nil
     }
   }
 
@@ -81,7 +102,7 @@ extension SetupSurvey {
       var file = SetupFacts.AbsentFile(
         path, loggedAs: logged, template: template, service: service.name)
       file.isMounted = isMounted
-      file.isIgnoredByGit = folder.sources(of: project).isPrivate(path)
+      file.isIgnoredByGit = folder.sources(of: project).isIgnoredByGit(absent: path)
       file.isIgnoredByBuild = !isMounted && build?.copies(path) == false
       file.hasPlaceholders = SetupFacts.AbsentFile.hasPlaceholders(folder.text(of: template) ?? "")
       return file

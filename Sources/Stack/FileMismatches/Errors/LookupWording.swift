@@ -14,11 +14,16 @@ package enum LookupWording: String, CaseIterable, Codable, Sendable {
   case unknownTask = "unknown-task"
   case unknownModule = "unknown-module"
   case unknownTable = "unknown-table"
+  case unknownHost = "unknown-host"
+  case unknownVariable = "unknown-variable"
+  case unknownSetting = "unknown-setting"
   case missingColumn = "missing-column"
   case neededVersion = "needed-version"
   case missingFile = "missing-file"
 
-  package static let unknownNames: [LookupWording] = [.unknownTask, .unknownModule, .unknownTable]
+  package static let unknownNames: [LookupWording] = [
+    .unknownTask, .unknownModule, .unknownTable, .unknownHost, .unknownVariable, .unknownSetting,
+  ]
 
   private static let rows: [YAMLNode] = BuiltInPatterns.table("lookups")
   private static let messages: [LookupWording: [Template]] = templates(under: "match")
@@ -76,9 +81,20 @@ package enum LookupWording: String, CaseIterable, Codable, Sendable {
   /// Whether its names are the paths of modules and their functions, such as `shop.tasks.bill`.
   package var isDotted: Bool { self["dotted"]?.text == "true" }
 
-  /// The name that a line defines, in lower case.
+  /// Whether only the code of the failing service can define or use its names.
+  package var isOfOwnCode: Bool { self["own"]?.text == "true" }
+
+  /// Whether a name is written as those of this kind are.
+  package func admits(_ name: String) -> Bool { !isInCapitals || name == name.uppercased() }
+
+  private var isInCapitals: Bool { self["capitals"]?.text == "true" }
+
+  /// The name that a line defines; in lower case, unless this kind has names in capitals.
   package func definedName(in line: String) -> String? {
-    Self.values(of: Self.definitions[self], in: line.trimmingBlanks.lowercased())?["name"]
+    let values = Self.values(of: Self.definitions[self], in: line.trimmingBlanks.lowercased())
+    guard let name = values?["name"] else { return nil }
+    guard isInCapitals else { return name }
+    return line.contains(name.uppercased()) ? name.uppercased() : nil
   }
 
   /// A line of code with another name wherever it uses one as a name of this kind; nil if it does not.
@@ -88,12 +104,22 @@ package enum LookupWording: String, CaseIterable, Codable, Sendable {
     let uses = (self["used"]?.items ?? []).map(\.texts).filter { pair in pair.count == 2 }
     let ranges = line.ranges(of: wrong).filter { range in
       let (before, after) = (line[..<range.lowerBound].lowercased(), line[range.upperBound...])
-      return after.first?.isAlphanumeric(or: "_") != true
-        && uses.contains { pair in before.hasSuffix(pair[0]) && after.hasPrefix(pair[1]) }
+      guard after.first?.isAlphanumeric(or: "_") != true else { return false }
+      return uses.contains { pair in before.hasSuffix(pair[0]) && after.hasPrefix(pair[1]) }
+        || isValueOfKey(between: before, and: after)
     }
     guard !ranges.isEmpty else { return nil }
     let starts = [line.startIndex] + ranges.map(\.upperBound)
     let ends = ranges.map(\.lowerBound) + [line.endIndex]
     return zip(starts, ends).map { start, end in line[start..<end] }.joined(separator: right)
+  }
+
+  /// Whether a name begins the string after one of the keys, as in `host="db"` and `"HOST": "db:5432"`.
+  private func isValueOfKey(between before: String, and after: Substring) -> Bool {
+    guard let quote = before.last, "\"'".contains(quote), [quote, ":"].contains(after.first) else {
+      return false
+    }
+    let key = before.trimming(while: " \"'=:>,".contains)
+    return (self["keys"]?.texts ?? []).contains(where: key.hasSuffix)
   }
 }

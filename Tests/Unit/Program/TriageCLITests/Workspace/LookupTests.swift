@@ -32,7 +32,11 @@ struct LookupTests {
       trace.split(separator: "\n").map { line in "\(name)-1  | \(line)\n" }.joined()
         + "\(name)-1 exited with code 1\n"
     }
-    try project.save("out.txt", before + log.joined())
+    return try report(on: before + log.joined(), in: project)
+  }
+
+  private func report(on output: String, in project: MadeProject) throws -> String {
+    try project.save("out.txt", output)
     let sources = SavedLogProject.sources([project.path + "/out.txt"], [:], in: project.path)
     let reading = try TriageKnowledge([:], adding: [], inputs: []).analyze(
       sources, terminal: project.terminal)
@@ -103,6 +107,34 @@ struct LookupTests {
     #expect(text.contains("cp -n ./conf/\(template) ./conf/hall.yaml") == isCopied, "\(text)")
   }
 
+  @Test(arguments: [("conf/*.yaml\n", true), ("*.yaml\n!hall.yaml\n", false)])
+  func aMissingFileIsSaidToBeIgnoredByGit(rules: String, isIgnored: Bool) throws {
+    let text = try report(
+      Self.missingFile, Self.built, ["conf/hall.yaml.sample": "seats: 3\n", ".gitignore": rules])
+    #expect(text.contains("git ignores conf/hall.yaml") == isIgnored, "\(text)")
+  }
+
+  @Test(arguments: [("hall.yaml\n", true), ("stage.yaml\n", false)])
+  func aFailedCopySaysThatGitIgnoresItsSource(rules: String, isIgnored: Bool) throws {
+    let project = try MadeProject(Self.built)
+    try project.save("Dockerfile", "FROM python:3.12\nCOPY hall.yaml /app/\n")
+    try project.save("hall.yaml.sample", "seats: 3\n")
+    try project.save(".gitignore", rules)
+    let error = #"failed to calculate checksum of ref a1::b2: "/hall.yaml": not found"#
+    let text = try report(
+      on: """
+        #5 [api 2/2] COPY hall.yaml /app/
+        #5 ERROR: \(error)
+        ------
+         > [api 2/2] COPY hall.yaml /app/:
+        ------
+        failed to solve: failed to compute cache key: \(error)
+
+        """, in: project)
+    #expect(text.contains("cp -n ./hall.yaml.sample ./hall.yaml"), "\(text)")
+    #expect(text.contains("git ignores hall.yaml") == isIgnored, "\(text)")
+  }
+
   @Test(arguments: [("password: changeme\n", true), ("db:\n  seats: 3\n", false)])
   func aTemplateWithPlaceholdersSaysSo(template: String, hasSome: Bool) throws {
     let text = try report(Self.missingFile, Self.mounted, ["conf/hall.dist.yaml": template])
@@ -157,7 +189,56 @@ struct LookupTests {
     #expect(text.contains("is a misspelling of") == hasDiff, "\(text)")
   }
 
+  @Test(arguments: [
+    (["stock"], true), (["stock", "stocky"], false), (["stock", "stockk"], false),
+    (["depot"], false),
+  ])
+  func onlyOneSimilarServiceCorrectsAHostInTheCode(services: [String], hasDiff: Bool) throws {
+    let others = services.map { name in "  \(name): {image: 'shop/stock:1'}\n" }.joined()
+    let text = try report(
+      #"psycopg2.OperationalError: could not translate host name "stockk" to address"#,
+      Self.built + others, ["main.py": "connect(user='stockk', host='stockk')\n"])
+    let mark = String(repeating: " ", count: 29) + "^^^^^^ change this to stock"
+    #expect(text.contains("is a misspelling of") == hasDiff, "\(text)")
+    #expect(text.contains(mark) == hasDiff, "\(text)")
+  }
+
+  @Test(arguments: [
+    ("SEAT_LIMIT = 3\n", true), ("SEAT_LIMIT = 3\nSEAT_LIST = 4\n", false),
+    ("seat_limit = 3\n", false), ("SEAT_LIMIT = settings.SEAT_LIMT\n", false),
+  ])
+  func onlyOneSimilarSettingGivesADiff(settings: String, hasDiff: Bool) throws {
+    let text = try report(
+      "AttributeError: 'Settings' object has no attribute 'SEAT_LIMT'", Self.built,
+      ["main.py": "n = settings.SEAT_LIMT\n", "settings.py": settings])
+    #expect(text.contains("SEAT_LIMT is a misspelling of SEAT_LIMIT") == hasDiff, "\(text)")
+  }
+
+  @Test(arguments: [("os.environ['HALL_NAME']\n", true), ("HALL_NAME = 'Odeon'\n", false)])
+  func aVariableIsCorrectedInTheCodeOnlyIfOtherCodeReadsIt(other: String, hasDiff: Bool) throws {
+    let text = try report(
+      "KeyError: 'HALL_NMAE'", "services:\n  api: {build: ., environment: {HALL_NAME: Odeon}}",
+      ["main.py": "n = os.environ['HALL_NMAE']\n", "signs.py": other])
+    #expect(text.contains("HALL_NMAE is a misspelling of HALL_NAME") == hasDiff, "\(text)")
+  }
+
+  @Test(arguments: [("HALL_NMAE: a", true), ("HALL_NMAE: a, HALL_NAMES: b", false)])
+  func onlyOneSimilarVariableIsCorrectedInTheSettings(variables: String, hasDiff: Bool) throws {
+    let text = try report(
+      "KeyError: 'HALL_NAME'", "services:\n  api: {build: ., environment: {\(variables)}}",
+      ["main.py": "n = os.environ['HALL_NAME']\n"])
+    #expect(text.contains("Change HALL_NMAE to HALL_NAME in compose.yaml:2") == hasDiff, "\(text)")
+  }
+
   // MARK: Versions
+
+  @Test(arguments: [("till-py", true), ("till-pyx", false)])
+  func aProjectMayHaveALongerNameThanItsPackage(name: String, isRaised: Bool) throws {
+    let text = try report(
+      "hall.VersionMismatch: The cashier requires \(name) versions 2.1.0 or later. You have 1.4.0",
+      Self.built, ["requirements.txt": "till==1.4.0\ntillx==1.4.0\n"])
+    #expect(text.contains("change this to 2.1.0") == isRaised, "\(text)")
+  }
 
   @Test(arguments: [("till==1.4.0\n", true), ("till==2.3.0\n", false), ("tills==1.4.0\n", false)])
   func aNeededVersionRaisesAnOlderPin(manifest: String, isRaised: Bool) throws {
@@ -177,7 +258,7 @@ struct LookupTests {
         "manage.py": "import django\n", "hall/migrations/0001_first.py": migration,
         "hall/models.py": "class Seat(Model):\n    aisle = IntegerField()\n",
       ])
-    #expect(text.contains("manage.py migrate"), "\(text)")
+    #expect(text.contains("manage.py migrate") && text.contains("start api"), "\(text)")
     #expect(text.contains("manage.py makemigrations") == isWritten, "\(text)")
   }
 
