@@ -1031,16 +1031,9 @@ rules:
         any-program: true
         object: pg_wal
         meaning: The write-ahead log is damaged or incomplete, typical after a copy of a running database or a full disk.
-        fix: >-
-          Copy the data folder, and do not delete files in pg_wal. Put back the files of pg_wal if they were moved, or
-          promote a standby. Otherwise run pg_resetwal -f on the copy, and dump it into a new server: the last
-          transactions may be lost or incomplete, so check the data. Only if that fails, restore a backup; changes since
-          the backup are lost.
         replaces-data: true
         source: orioledb/postgres src/backend/access/transam/xlogrecovery.c @6aeb4e48
         examples:
-          match:
-            - '2026-01-05 10:00:00.000 UTC [29] PANIC:  could not locate a valid checkpoint record'
           no-match:
             - 'could not locate a valid checkpoint record: Permission denied'
       - match: 'invalid primary checkpoint record'

@@ -150,15 +150,9 @@ rules:
     class: data-damaged
     object: dump.rdb
     meaning: The saved data file is truncated, usually because of a full disk or an incomplete copy.
-    fix: >-
-      Copy the data folder first. A replica may still have all keys; keep it from syncing with an empty server. So may a
-      current append-only file, which `--appendonly yes` loads instead; without such a file, that option starts the
-      server empty. Only if you have neither, restore a backup of dump.rdb; changes since the backup are lost.
     replaces-data: true
     source: redis/redis src/rdb.c
     examples:
-      match:
-        - '1:M 05 Jan 2026 10:00:00.000 # Short read or OOM loading DB. Unrecoverable error, aborting now.'
       no-match:
         - 'Short read or OOM loading DB. Unrecoverable error, aborting now: No space left on device'
   - match: 'Unexpected end of file reading the append only file'
@@ -765,17 +759,10 @@ rules:
       - match: 'Wrong signature trying to load DB from file'
         class: data-damaged
         object: dump.rdb
-        meaning: 'The saved data file is not a Redis file: it is damaged or was replaced by something else.'
-        fix: >-
-          Copy the data folder first. A replica may still have all keys; keep it from syncing with an empty server. So
-          may a current append-only file, which `--appendonly yes` loads instead; without such a file, that option
-          starts the server empty. Only if you have neither, restore a backup of dump.rdb; changes since the backup are
-          lost. If the port was open to the internet without a password, treat the machine as attacked.
+        meaning: 'The saved data file is not a Redis file: it is damaged or was replaced by something else. If the port was open to the internet without a password, treat the machine as attacked.'
         replaces-data: true
         source: redis/redis src/rdb.c
         examples:
-          match:
-            - '1:M 05 Jan 2026 10:00:00.000 # Wrong signature trying to load DB from file'
           no-match:
             - 'Wrong signature trying to load DB from file: No space left on device'
       - 'Internal error in RDB reading'

@@ -20,6 +20,7 @@ next-check:
 remedy:
   title: 'Copy the volume, then put back its log or rescue the data from the copy'
   danger: >-
+    Do not delete files in pg_wal.
     pg_resetwal loses the last transactions and can leave the data inconsistent, and zero_damaged_pages
     loses the rows of each damaged page. Use them only on a copy, and check the rescued data.
   steps:
