@@ -37,13 +37,13 @@ remedy:
       command: 'sudo dmesg | grep -i -E "i/o error|ext4|xfs|nvme|ata[0-9]" | tail'
     - do: 'If pg_wal was on another mount or its files were moved, put them back and start PostgreSQL'
       when: [postgres/wal-corrupt]
-    - do: 'Otherwise promote a standby, or recover from a base backup with its archived log, if you have either'
+    - do: 'If the data is still damaged, promote a standby, or recover from a base backup with its archived log'
     - do: >-
-        Without them, unpack the copy, and run pg_resetwal -f on it as its owner. Start a server of the same version
+        Without either, unpack the copy, and run pg_resetwal -f on it as its owner. Start a server of the same version
         there, and load the output of pg_dumpall into a new volume
       when: [postgres/wal-corrupt]
     - do: >-
-        Without them, start a server of the same version on the copy, with zero_damaged_pages=on. Load the output of
+        Without either, start a server of the same version on the copy, with zero_damaged_pages=on. Load the output of
         pg_dumpall into a new volume. If the damaged relation is an index, REINDEX is enough and loses nothing
       unless: [postgres/wal-corrupt]
     - do: 'Only if that fails, or the rescued data is inconsistent, restore the latest backup into a new volume; later changes are lost'
