@@ -6,6 +6,7 @@ import Findings
 import Foundation
 @testable import Intake
 import Redaction
+import ReportModel
 import TestSupport
 import Testing
 
