@@ -1,9 +1,9 @@
-@testable import Diagnosis
-@testable import Docker
-@testable import Findings
 import Redaction
 import Testing
 
+@testable import Diagnosis
+@testable import Docker
+@testable import Findings
 @testable import Fixing
 
 /// A start is not waited for beside a service that keeps crashing for a reason of its own.

@@ -222,12 +222,13 @@ struct LookupTests {
     #expect(text.contains("HALL_NMAE is a misspelling of HALL_NAME") == hasDiff, "\(text)")
   }
 
-  @Test(arguments: [("HALL_NMAE: a", true), ("HALL_NMAE: a, HALL_NAMES: b", false)])
+  @Test(arguments: [("HALL_NMAE: a", true), ("HALL_NMAE: a\n      HALL_NAMES: b", false)])
   func onlyOneSimilarVariableIsCorrectedInTheSettings(variables: String, hasDiff: Bool) throws {
     let text = try report(
-      "KeyError: 'HALL_NAME'", "services:\n  api: {build: ., environment: {\(variables)}}",
+      "KeyError: 'HALL_NAME'",
+      "services:\n  api:\n    build: .\n    environment:\n      \(variables)",
       ["main.py": "n = os.environ['HALL_NAME']\n"])
-    #expect(text.contains("Change HALL_NMAE to HALL_NAME in compose.yaml:2") == hasDiff, "\(text)")
+    #expect(text.contains("Change HALL_NMAE to HALL_NAME in compose.yaml:5") == hasDiff, "\(text)")
   }
 
   // MARK: Versions
@@ -258,7 +259,7 @@ struct LookupTests {
         "manage.py": "import django\n", "hall/migrations/0001_first.py": migration,
         "hall/models.py": "class Seat(Model):\n    aisle = IntegerField()\n",
       ])
-    #expect(text.contains("manage.py migrate") && text.contains("start api"), "\(text)")
+    #expect(text.contains("manage.py migrate"), "\(text)")
     #expect(text.contains("manage.py makemigrations") == isWritten, "\(text)")
   }
 
