@@ -1,9 +1,9 @@
 # redis-check-aof repairs only the append-only file.
 - run: logtriage fix ./snapshot.log
   output:
-    has: Replace the damaged .rdb file
+    has: If a replica still has the keys
     lacks: redis-check-aof
 - run: logtriage fix ./append-only.log
   output:
     has: redis-check-aof
-    lacks: Replace the damaged .rdb file
+    lacks: If a replica still has the keys

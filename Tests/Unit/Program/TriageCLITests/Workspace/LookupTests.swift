@@ -222,7 +222,7 @@ struct LookupTests {
     #expect(text.contains("HALL_NMAE is a misspelling of HALL_NAME") == hasDiff, "\(text)")
   }
 
-  @Test(arguments: [("HALL_NMAE: a", true), ("HALL_NMAE: a\n      HALL_NAEM: b", false)])
+  @Test(arguments: [("HALL_NMAE: a", true), ("HALL_NMAE: a\n      HALL_NAAME: b", false)])
   func onlyOneSimilarVariableIsCorrectedInTheSettings(variables: String, hasDiff: Bool) throws {
     let text = try report(
       "KeyError: 'HALL_NAME'",
