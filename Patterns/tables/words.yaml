@@ -392,6 +392,9 @@
     loading, starting, near]
 - name: blame/accepting
   words: [valid, possible, allowed, expected, available, supported]
+# The directives of nginx, Caddy, HAProxy and Apache that a fixed status follows.
+- name: blame/answering
+  words: [return, respond, status, deny_status, redirect]
 
 # FindingRole
 - name: role/setting

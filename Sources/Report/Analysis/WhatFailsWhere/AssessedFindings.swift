@@ -221,7 +221,8 @@ struct AssessedFindings {
       let search = isSearched ? places.search(of: timeline.name) : nil
       let isFailing = service.status.state == .failing
       if let search { failures[timeline.name]?.locate(with: search, isFailing: isFailing) }
-      decisive[timeline.name] = failures[timeline.name]?.decisive ?? log.failedRequest(statuses)
+      decisive[timeline.name] =
+        failures[timeline.name]?.decisive ?? log.failedRequest(statuses, in: search)
       otherErrors[timeline.name] = failures[timeline.name]?.otherErrors
       if let reason, failures[timeline.name]?.status != .current {
         decisive[timeline.name] = DecisiveLine(service: timeline.name, evidence: reason.line)

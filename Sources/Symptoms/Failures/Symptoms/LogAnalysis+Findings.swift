@@ -1,13 +1,28 @@
 package import Findings
 package import Health
+import Interpretation
+package import Places
+import Rules
 
 /// The failures that no error line states: failing requests and restart loops.
 extension LogAnalysis {
   /// The last line of the requests that keep failing, for a log that gives no reason.
-  package func failedRequest(_ statuses: [SymptomStatus]) -> DecisiveLine? {
-    zip(entries, statuses).first { $0.request != nil && $1.isEvidence }?.0.request.map {
-      DecisiveLine(service: service.name, evidence: $0)
+  ///
+  /// If the service has served nobody, its settings are searched for the status with which it refuses.
+  package func failedRequest(_ statuses: [SymptomStatus], in search: PlaceSearch?) -> DecisiveLine?
+  {
+    let entry = zip(entries, statuses).first { $0.request != nil && $1.isEvidence }?.0
+    guard let request = entry?.request else { return nil }
+    var line = DecisiveLine(service: service.name, evidence: request)
+    let work = TextInterpreter(classifier.library.index).summary(of: request.text).work
+    // A 403 or a 404 has many sources beside the line that names it.
+    if log.successes.isEmpty, let status = work?.status,
+      ResponseKind(status: status) == .otherRefusal,
+      let place = search?.place(answeringWith: status)
+    {
+      line.places = [place]
     }
+    return line
   }
 
   /// The findings beside the decisive line: a restart loop, and requests that keep failing.
