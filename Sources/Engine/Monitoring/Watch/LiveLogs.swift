@@ -40,6 +40,8 @@ struct LiveLogs {
   private var taughtSecrets = 0
   /// The exits that compose reported since the last `takeEnds()`.
   private(set) var ends: [(service: String, status: Int)] = []
+  /// The last line of a combined stream that each service has written, or that reports its exit.
+  private(set) var lastInputLines: [String: Int] = [:]
 
   /// A host that runs jobs makes containers with new names without end.
   static let maxRemoved = 50
@@ -189,7 +191,9 @@ struct LiveLogs {
       let log = exit.container(among: services.keys) ?? exit.name
       part.take(exit, in: record, path: "-", container: log)
       news.takeExit()
-      ends.append((ContainerName.service(from: log), exit.status))
+      let service = ContainerName.service(from: log)
+      ends.append((service, exit.status))
+      note(inputLine: record.line, of: service)
       return
     }
     guard record.container != nil || !namesContainers else {
@@ -199,9 +203,15 @@ struct LiveLogs {
     namesContainers = record.container != nil
     let log = record.container ?? (readsAsAnalysis ? "stdin" : "input")
     if services[log] == nil { services[log] = ContainerName.service(from: log) }
+    note(inputLine: record.line, of: services[log] ?? log)
     var record = record
     if !readsAsAnalysis { record.time = record.time ?? Timestamp.systemTime.nanoseconds }
     accept(record, in: log)
+  }
+
+  /// A record waits for its continuation, so the last one of a run may arrive after the exit.
+  private mutating func note(inputLine line: Int, of service: String) {
+    lastInputLines[service] = max(line, lastInputLines[service] ?? 0)
   }
 
   private mutating func accept(_ record: Record, in log: String) {

@@ -11,7 +11,7 @@ package struct WatchOptions {
   /// The options of compose that the user gave.
   package var project = ProjectChoice.Options()
   package var composeFiles: [String] = []
-  package var tail: Int? = 20_000
+  package var tail: Int? = WatchOptions.defaultTail
   package var since: String?
   /// Seconds from the start after which it ends.
   package var duration: Double?
@@ -34,6 +34,11 @@ package struct WatchOptions {
 
   /// Whether whole projects are analysed too, with their folders and readings.
   var analyzesProjects: Bool { !readsInput && names.isEmpty && queriesNodes }
+
+  /// Whether the user has left out earlier lines, and with them the faults that they had.
+  var skipsPast: Bool { since != nil || tail ?? .max < Self.defaultTail }
+
+  private static let defaultTail: Int = 20_000
 
   package init() {}
 }

@@ -230,8 +230,8 @@ extension WatchSession {
 
   /// Derives events from a piped log: compose reports exits, and new output means a restart.
   func takeRunsOfInput() {
-    for (service, records) in recordsAtExit where logs.records(of: service) > records {
-      recordsAtExit[service] = nil
+    for (service, line) in linesAtExit where logs.lastInputLines[service] ?? 0 > line {
+      linesAtExit[service] = nil
       keep(.derived("start", of: service, at: now))
       markStale()
     }
@@ -241,7 +241,7 @@ extension WatchSession {
   private func take(end status: Int, of service: String) {
     // The sender of a signal is unknown, and compose sends these when it stops.
     guard ![130, 137, 143].contains(status) else { return }
-    recordsAtExit[service] = logs.records(of: service)
+    linesAtExit[service] = logs.lastInputLines[service]
     var event = ContainerEvent.derived("die", of: service, at: now)
     event.exitCode = status
     keep(event)

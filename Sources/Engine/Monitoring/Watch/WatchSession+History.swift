@@ -19,6 +19,14 @@ extension WatchSession {
     options.readsInput ? nil : HistoryKeeper(of: stack.inspections, source.environment)
   }
 
+  /// What the history has of the present containers; their first lines are not read yet, so it gives all.
+  var keptLogsOfContainers: [KeptLog] {
+    guard !options.skipsPast else { return [] }
+    let starts = Dictionary(stack.inspections.map { ($0.id, now) }) { first, _ in first }
+    let logs = historyKeeper?.history(logStarts: starts).logs ?? []
+    return logs.filter { log in starts[log.id] != nil }
+  }
+
   func keepIncidentsIfDue() {
     guard let assessment = present?.assessment else { return }
     let roots = assessment.verdict == .faulty ? assessment.incidents.map(\.root).sorted() : []

@@ -32,8 +32,8 @@ package final class WatchSession {
   /// The analyzer with the latest responses of the nodes.
   var product = WeaviateAnalyzer()
   var events: [ContainerEvent] = []
-  /// The record counts of services that compose reported as exited and that have not written since.
-  var recordsAtExit: [String: Int] = [:]
+  /// The last input lines of services that compose reported as exited and that have not written since.
+  var linesAtExit: [String: Int] = [:]
 
   let inspecting = BackgroundReading<Inspection>()
   let nodeQuery = BackgroundReading<LiveEvidence.Reading>()
@@ -66,6 +66,10 @@ package final class WatchSession {
   var traffic = (records: 0, at: ContinuousClock.now, rate: 0)
   /// The error that kept the watch from completing.
   package var problem: String?
+
+  /// The faults that were open before the watch began; nil until the first diagnosis.
+  private var rememberedFaults: [KeptLog]?
+  private var shownDisclosures: Set<String> = []
 
   private let began = ContinuousClock.now
   private var lastFindingsCheck = ContinuousClock.now
@@ -208,16 +212,18 @@ package final class WatchSession {
     }
     logs.describe(in: &evidence)
     evidence.problems += damagedLogs.values.filter { !evidence.problems.contains($0) }.sorted()
-    var pass = logs.pass
-    let cuts = markCutLogs(in: &pass)
+    rememberedFaults = rememberedFaults ?? conclusion.openFaults(among: keptLogsOfContainers)
+    let (pass, cuts) = wholeLogs
     var outcome = conclusion.outcome(of: evidence, pass, product: product)
     outcome.report.notes += cuts
     for note in cuts where present?.outcome.report.notes.contains(note) != true {
       display.note(note)
     }
-    let earlier = present?.outcome.report.disclosures ?? []
-    // Only their counts change during a watch.
-    if earlier.isEmpty { outcome.report.disclosures.forEach(display.note) }
+    // A disclosure whose counts have only grown is not shown again.
+    for text in outcome.report.disclosures
+    where shownDisclosures.insert(text.filter(\.isLetter)).inserted {
+      display.note(text)
+    }
     let diagnosis = PresentDiagnosis(outcome: outcome)
     let cost = Threads.processorTime - start
     if pace.takeDiagnosis(diagnosis.assessment.verdict, cost: cost, at: .now) {
@@ -231,14 +237,21 @@ package final class WatchSession {
     if stack.isBetweenRuns(at: now) { markStale() } else { notify(diagnosis) }
   }
 
+  /// The logs behind their remembered faults, and the notes on those that lack older lines.
+  private var wholeLogs: (pass: LogPass, cuts: [String]) {
+    var pass = logs.pass
+    let cuts = markCutLogs(in: &pass)
+    conclusion.resume(rememberedFaults ?? [], in: &pass, of: evidence)
+    return (pass, cuts)
+  }
+
   /// The present diagnosis with the incidents of the history, which only reports tell.
   var reportWithHistory: TriageReport? {
     guard let present else { return nil }
     var evidence = evidence
     evidence.history = historyKeeper?.history() ?? StackHistory()
     guard !evidence.history.isEmpty else { return present.outcome.report }
-    var pass = logs.pass
-    let cuts = markCutLogs(in: &pass)
+    let (pass, cuts) = wholeLogs
     var report = conclusion.outcome(of: evidence, pass, product: product).report
     report.notes += cuts
     return report

@@ -2,7 +2,7 @@ import Docker
 import Failures
 import Findings
 import Health
-import Intake
+package import Intake
 
 extension StackEvidence {
   /// Moves the kept lines of each container that was failing from the history to its present log.
@@ -23,5 +23,19 @@ extension StackEvidence {
       pass.prepend(log)
       history.logs.removeAll { other in other.id == log.id }
     }
+  }
+}
+
+extension TriageConclusion {
+  /// The kept logs whose containers were failing when they were last seen.
+  package func openFaults(among logs: [KeptLog]) -> [KeptLog] {
+    logs.filter { log in DeletedLogs.wasFailing(log, knowledge.logAnalyzer) }
+  }
+
+  /// Puts those logs before the present ones of their containers, where the lines of the fault are gone.
+  package func resume(_ faults: [KeptLog], in pass: inout LogPass, of evidence: StackEvidence) {
+    var remembering = evidence
+    remembering.history.logs = faults
+    remembering.resumeOpenFaults(in: &pass, knowledge.logAnalyzer)
   }
 }
