@@ -63,6 +63,11 @@
     - [start, initialize, initialise]
 - is: unhandled
   words: [[unhandled, uncaught, thread, asgi, wsgi]]
+# The runtime has ended the code that handled a request, whatever status the request got.
+- is: aborted
+  words: [[uncaught]]
+- is: aborted
+  words: [[php], [fatal, parse], [error]]
 - is: retry
   words: [[retry, retrying, retried, again, fallback, falling, instead]]
 # What a start script waits for, and then calls ready.
@@ -95,6 +100,13 @@
     - [dropped, dropping, skipped, skipping, discarded, discarding, ignored, ignoring, rejected, denied, refused, declined, cancelled,
       canceled, aborted, abandoned, expired, deferred, postponed, delayed, requeued, rescheduled, retried, paused, suspended, disabled,
       throttled, blocked, lost, missed, disconnected, timed, failed]
+# The last line of a job that has finished, unless it is only about the preparation of a program that continues.
+- is: completion
+  words: [[done, complete, completed, finished, succeeded, success, successful, successfully]]
+- is: preparation
+  words:
+    - [startup, start, started, boot, booted, init, initialization, initialisation, initialized, initialised, setup, loaded, loading,
+      connected, connection, compiled, registered]
 # The line is about a background job.
 - is: job
   words: [[job, task, cron, cronjob, scheduled, scheduler, periodic]]

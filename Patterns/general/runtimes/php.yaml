@@ -91,6 +91,15 @@ rules:
       match:
         - 'PHP Fatal error:  Uncaught Error: Failed opening required ''/app/vendor/autoload.php'' (include_path=''.:/usr/local/lib/php'') in /app/index.php:3'
 
+  - match: 'parse_ini_file({path}): Failed to open stream: No such file or directory'
+    class: file-missing
+    title: A settings file of the PHP application is missing
+    meaning: PHP only warns, so the script continues without its settings.
+    fix: Create the file that the warning names. If the project has an example of it, such as .env.example, copy that and fill it in.
+    examples:
+      match:
+        - 'PHP Warning:  parse_ini_file(/var/www/html/.env): Failed to open stream: No such file or directory in /var/www/html/db.php on line 10'
+
   - match: 'Composer detected issues in your platform:'
     class: module-missing
     title: The Composer packages need a different PHP

@@ -128,6 +128,9 @@ final class StackTimelines {
         timeline.symptoms[index].mentions =
           addresses.services(in: symptom.text, acceptsBareNames: true)
           + stack.model.servers(of: name, raising: symptom.text)
+        guard symptom.failureClass == .wrongCredentials else { continue }
+        let client = addresses.client(in: symptom.text)
+        timeline.symptoms[index].refusedClient = client == name ? nil : client
       }
       markIgnored(in: &timeline, signatures.ignored)
       if timelines.count < ServicePlaces.maxServices { markRejected(in: &timeline, stack.places) }

@@ -30,6 +30,15 @@ extension ServiceDirectory {
     return found.sorted()
   }
 
+  /// The service whose IP address a server's line gives without a port: `'shop'@'172.18.0.2'`.
+  package func client(in text: String) -> String? {
+    let words = text.prefix(Self.maxBytes).split { character in
+      !character.isNumber && character != "." && character != ":"
+    }
+    let addresses = words.filter { word in word.contains(".") && !word.contains(":") }
+    return addresses.compactMap { address in services[String(address)] }.first
+  }
+
   /// The services that a variable names: as a host, or as its whole value if it is called like an
   /// address.
   ///

@@ -13,7 +13,12 @@ struct LoggedExits {
   private(set) var hasRecovered = false
   private(set) var endsWithStop = false
 
-  init(_ activity: Activity, _ log: ServiceTimeline.Log, lastError: Int) {
+  init(_ activity: Activity, _ log: ServiceTimeline.Log, lastError: Int, completed: CompletedRun?) {
+    if let completed {
+      earlierRunEnd = completed.endOfEarlierRun
+      hasRecovered = true
+      return
+    }
     guard let last = activity.ends.last else { return }
     let sign = (log.signsOfLife + [log.work]).compactMap { $0?.record }.max() ?? 0
     let crashes = activity.ends.filter(\.isCrash)

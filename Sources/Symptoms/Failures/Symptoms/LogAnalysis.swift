@@ -78,7 +78,11 @@ package struct LogAnalysis: Sendable {
       log.work = line
     }
     let errors = lines.filter { !$0.isHarmless && ($0.statesError || $0.quality >= .knownMessage) }
-    let exits = LoggedExits(activity, log, lastError: errors.map(\.last).max() ?? 0)
+    let lastError = errors.map(\.last).max() ?? 0
+    let mayBeJob = service.isRunning == nil && log.signsOfLife.isEmpty
+    let completed = mayBeJob ? CompletedRun(activity, lastError: lastError) : nil
+    log.work = completed?.end ?? log.work
+    let exits = LoggedExits(activity, log, lastError: lastError, completed: completed)
     let areRunsKnown = service.isRunning != nil || exits.hasRecovered
     let containers = service.replicas.isEmpty ? [activity] : service.replicas
     let loops = containers.compactMap { container in

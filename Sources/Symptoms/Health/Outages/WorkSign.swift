@@ -32,6 +32,8 @@ package enum WorkSign: String {
   case backingServer
   /// No code of the application has caught an exception.
   case unhandled
+  /// The runtime has ended the code that handled a request.
+  case aborted
   /// The route answers only when it has news, as a long poll does.
   case heldOpen
   /// The program waits, retries, starts or ends, so the line reports no work.
@@ -40,6 +42,8 @@ package enum WorkSign: String {
   case gauge
   /// Something was done, or was left undone.
   case result, undone
+  /// Something has finished; that may be only the preparation for the program's work.
+  case completion, preparation
   /// The line is about a background job.
   case job
   /// The line is about a client's request.

@@ -74,6 +74,7 @@ extension SymptomFacts {
   /// One route does not speak for another, unless a gateway's errors were those of the start or are old.
   private var mayBeEndedByLaterWork: Bool {
     if symptom.isRequests { return isOfStart || isFarBack }
+    if hasOpenRequest { return false }
     return work != .task || strongEvidence != nil || !hasOnlyOtherWorkSince
   }
 

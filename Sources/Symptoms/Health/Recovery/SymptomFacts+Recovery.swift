@@ -80,6 +80,7 @@ extension SymptomFacts {
     if symptom.route != nil { return isBeforeLastStart }
     if isOfEarlierRun || isBeforeReady || (hasStopped && endsAtRestart) { return true }
     let waitsSilently = isStuck && symptom.isKnown && service.isRunning && !goesOn
-    return isBeforeLastStart && (symptom.isRequests || hasOnlyOtherWorkSince || waitsSilently)
+    return isBeforeLastStart
+      && (symptom.isRequests || hasOpenRequest || hasOnlyOtherWorkSince || waitsSilently)
   }
 }

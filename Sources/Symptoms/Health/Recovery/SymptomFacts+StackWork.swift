@@ -157,7 +157,7 @@ extension SymptomFacts {
   }
 
   private var mayBeEndedByClients: Bool {
-    !isFatal && !symptom.isRequests && (work != .task || !hasOnlyOtherWorkSince)
+    !isFatal && !symptom.isRequests && !hasOpenRequest && (work != .task || !hasOnlyOtherWorkSince)
   }
 
   /// Whether it has stopped in a running service, whose clients have succeeded since.

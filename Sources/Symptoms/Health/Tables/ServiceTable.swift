@@ -186,7 +186,7 @@ struct ServiceFacts {
     return zip(symptomFacts, decisions).contains { facts, decision in
       decision.status == .unconfirmed
         && (facts.strongEvidence != nil || facts.hasOnlyOtherLinesSince
-          || facts.hasOnlyOtherWorkSince)
+          || facts.hasOnlyOtherWorkSince || facts.hasOpenRequest || facts.hasRefusedIdleClient)
     }
   }
 
@@ -204,7 +204,7 @@ struct ServiceFacts {
       let isSevere =
         symptom.count >= HealthPolicy.minRepeats || facts.isFatal
         || symptom.rejectsSetting
-      if facts.strongEvidence != nil { return true }
+      if facts.strongEvidence != nil || facts.hasOpenRequest { return true }
       return symptom.kind != .line || isSevere && timeline.isRunning || facts.failsEachDay
         || seemsToHaveDied(of: facts)
     }

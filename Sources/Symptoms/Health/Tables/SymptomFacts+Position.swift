@@ -87,7 +87,11 @@ extension SymptomFacts {
     let isRetried =
       symptom.count > 1 && recordsSince <= 1 && !precedesAnySuccess && !isEveryday
       && !service.isExcerpt && secondsSince ?? 0 < HealthPolicy.longTime
-    let isLasting = hasStopped || symptom.persistence == .run
+    // A log alone does not show that the program has survived its last line, however long it ran.
+    let endsLongLog =
+      service.isLogOnly && !service.isExcerpt && recordsSince == 0 && symptom.hasLevel
+      && !isEveryday && seconds(until: stack.end) ?? 0 <= HealthPolicy.sameEvent
+    let isLasting = hasStopped || symptom.persistence == .run || endsLongLog
     return isRetried || (symptom.isRoutine ? service.isExcerpt : isLasting)
   }
 

@@ -13,6 +13,8 @@ struct SymptomFacts {
   let cadence: Cadence?
   /// The level by which it counts.
   let level: Symptom.Level
+  /// Whether the request in which it last came went wrong, and has not succeeded since.
+  private(set) var hasOpenRequest: Bool = false
   private(set) var work = Work.task
   /// Nil for a weak error.
   private(set) var strongEvidence: StrongEvidence?
@@ -33,6 +35,7 @@ struct SymptomFacts {
     hasCrashed = stack.crashed.contains(service.name)
     cadence = Cadence(symptom)
     level = Self.level(of: symptom, in: service)
+    hasOpenRequest = isLastRequestUnrepeated()
     work = interruptedWork()
     strongEvidence = classifyStrength()
     recoveryProof = RecoveryTable.proof(for: self)

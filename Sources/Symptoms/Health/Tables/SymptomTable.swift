@@ -62,6 +62,10 @@ enum SymptomTable {
     Row("handled-each-time", .unconfirmed) { facts in
       facts.goesOn && !facts.isRestartedSince && !facts.isOutweighed && facts.isHandled
     },
+    // `PHP Fatal error:  Uncaught …` in a request that gets 200, and since then only other routes.
+    Row("last-request-failed", .current) { facts in
+      facts.hasOpenRequest && facts.isError && facts.recovery == .failing
+    },
   ]
 
   /// These decide all strong evidence, so that no other row can dismiss it.
@@ -149,6 +153,11 @@ enum SymptomTable {
     Row("requests-fail", .current) { facts in facts.symptom.isRequests || facts.work == .requests },
     // A request logs an error and gets 200, and since then only other routes were requested.
     Row("only-other-work", .unconfirmed) { facts in !facts.goesOn && facts.hasOnlyOtherWorkSince },
+    // `parse_ini_file(/app/.env): Failed to open stream` in the last request of a page, which gets 200.
+    Row("request-not-repeated", .unconfirmed, when: \.hasOpenRequest),
+    // A database refuses one login of the application, which has done no work since.
+    Row("login-not-repeated", .unconfirmed) { facts in !facts.goesOn && facts.hasRefusedIdleClient
+    },
     // Twenty refused connections, and since then only `memory usage 41 MB`.
     Row("only-other-lines", .unconfirmed, when: \.hasOnlyOtherLinesSince),
     // `Forbidden (Origin checking failed …)` at each login, while the pages are served.

@@ -16,7 +16,7 @@ package struct ServiceTimeline: Equatable, Sendable {
     package var successes: [Moment] = []
     /// The last health checks and scrapes that were answered, which show only that it runs.
     package var probes: [Moment] = []
-    /// The last record, if the log ends with ordinary lines that repeat.
+    /// The last record, if the log ends with ordinary lines that repeat, or with the completion of a job.
     package var work: Moment?
     /// The last request that got a server error, even if others have succeeded since.
     package var lastServerError: Moment?

@@ -64,6 +64,8 @@ package struct Symptom: Equatable, Sendable {
   package var peers: [String] = []
   /// The services whose name occurs in the message, possibly as an ordinary word.
   package var mentions: [String] = []
+  /// The service from whose address a refused login came.
+  package var refusedClient: String?
   /// It sums up lines that are symptoms of their own, as a finding does.
   package var isSummary = false
   /// A rule marks a single occurrence as harmless: `unexpected error: context canceled`.

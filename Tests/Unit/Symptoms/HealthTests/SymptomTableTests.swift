@@ -299,7 +299,7 @@ struct SymptomTableTests {
   static let all: [Case] =
     answers + knownWarnings + runs + time + proportion + requests + withoutTimes + others + order
     + healthChecks + workSince
-    + ownWork + shutdowns + laterRuns + otherWork + waits + serverStarts
+    + ownWork + shutdowns + laterRuns + otherWork + waits + serverStarts + singleRequests
 
   @Test func eachRowDecidesACase() {
     let names = (SymptomTable.rows + [SymptomTable.otherwise]).map(\.name)

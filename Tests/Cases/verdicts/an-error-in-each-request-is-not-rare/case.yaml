@@ -1,0 +1,7 @@
+# Many ordinary lines do not outweigh an error that every request of a route has brought.
+- run: logtriage ./each.log --width 1000
+  status: 1
+  output:
+    has: is not offered
+- run: logtriage ./some.log
+  status: 0
