@@ -92,13 +92,14 @@ package struct StepScope {
   /// The value of `file-source` or of a `mount-` placeholder.
   ///
   /// The latter describe the mount that holds the path at fault. `file-source` is the source of the
-  /// first bind mount whose target looks like a file, such as `/etc/nginx/conf.d/default.conf`.
+  /// bind mount at that path, or else of the first whose target looks like a file, such as
+  /// `/etc/nginx/conf.d/default.conf`.
   private func mount(_ name: String, of service: DeployedService) -> String? {
     if name == "file-source" {
-      return service.mounts.first {
-        $0.isOfHost && ($0.target.split(separator: "/").last ?? "").contains(".")
-      }?
-      .source
+      let binds = service.mounts.filter(\.isOfHost)
+      let named = binds.first { found["path"]?.contains($0.target) == true }
+      let likeFile = binds.first { ($0.target.split(separator: "/").last ?? "").contains(".") }
+      return (named ?? likeFile)?.source
     }
     guard let mount = service.mount(holding: found["path"]?.first) else { return nil }
     switch name {
