@@ -82,8 +82,10 @@ struct MissingTables: CauseSource {
     guard stack.findings.finding("container/crashes", about: .service(service)) == nil else {
       return false
     }
-    return stack.container(of: service).map { container in
-      container.state.isRunning && !container.state.isRestarting
-    } ?? true
+    if let state = stack.container(of: service)?.state {
+      return state.isRunning && !state.isRestarting
+    }
+    guard let activity = stack.activities[service] else { return true }
+    return activity.ends.last?.record != activity.records
   }
 }

@@ -263,6 +263,16 @@ struct LookupTests {
     #expect(text.contains("manage.py makemigrations") == isWritten, "\(text)")
   }
 
+  @Test(arguments: [("api-1 exited with code 1\n", false), ("", true)])
+  func aMigrationRunsInsideOnlyAServiceThatHasNotExited(end: String, isInside: Bool) throws {
+    let project = try MadeProject(Self.mounted)
+    try project.save("Dockerfile", Self.dockerfile)
+    try project.save("manage.py", "import django\n")
+    let error = "api-1  | django.db.utils.OperationalError: no such table: hall_seat\n"
+    let text = try report(on: error + end, in: project)
+    #expect(text.contains("manage.py migrate") && text.contains(" exec ") == isInside, "\(text)")
+  }
+
   private static let withDatabase = """
     services:
       api: {build: ., depends_on: [db]}
