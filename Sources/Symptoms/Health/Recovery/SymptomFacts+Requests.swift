@@ -38,8 +38,9 @@ extension SymptomFacts {
     return level == .warning && symptom.hasAdvice
   }
 
-  /// Whether each request of one route has brought it, and nothing else has.
+  /// Whether it is an error that each of several requests of one route has brought, and nothing else has.
   var comesWithEachRequest: Bool {
+    guard isError, !symptom.isRoutine, symptom.isSeries else { return false }
     let requests = service.activity.lastRequests.all
     let own = symptom.recent.compactMap { moment in
       requests.first { request in request.record > moment.record }

@@ -43,7 +43,7 @@ extension SymptomFacts {
       && service.successes(after: symptom.first.record) == 0 && refusesMostRequests
     let isOpen =
       symptom.kind == .failedRequests || isShutOut || (symptom.isException && isWithoutWorkSince)
-    if isError, !symptom.isRoutine, comesWithEachRequest { return false }
+    if comesWithEachRequest { return false }
     let isChronic = symptom.count >= HealthPolicy.longSeries && beganWithLog && ordinarySince > 0
     let needed = gap > HealthPolicy.rareGap ? occurrences : outweighingWork
     return (!isOpen || isChronic) && ordinaryRecords >= needed

@@ -59,6 +59,8 @@ extension SymptomFacts {
   /// Whether the run that logged it had started well, so that another good start proves nothing.
   var isOfStartedRun: Bool {
     if isOfRunWithoutHead || endedWorkingRun { return true }
+    let followsFirstStart = log.firstReady?.record ?? .max < symptom.first.record
+    if followsFirstStart, !symptom.isAboutPeer, comesWithEachRequest { return true }
     guard isError, !symptom.isAboutPeer, let firstReady = log.firstReady, let ready = log.ready,
       firstReady.record < symptom.first.record, !isFarBack
     else { return false }

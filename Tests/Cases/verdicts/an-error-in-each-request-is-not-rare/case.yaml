@@ -5,3 +5,8 @@
     has: is not offered
 - run: logtriage ./some.log
   status: 0
+# A restart alone does not end it.
+- run: logtriage ./restarted.log
+  status: 1
+- run: logtriage ./repaired.log
+  status: 0
