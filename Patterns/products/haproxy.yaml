@@ -57,10 +57,15 @@ rules:
     source: haproxy/haproxy src/limits.c @50872daa
   - match: 'Server {backend}/{server} is DOWN, reason: Layer4 connection problem, info: "Connection refused"'
     class: connection-refused
+    any-program: true
     object: '{server}'
     meaning: The check finds nothing listening at that address; visitors see 503.
     fix: Look at that service, and use its container port.
     source: haproxy/haproxy src/check.c @50872daa
+  - match: ') : Current worker ({}) exited with code 143 (Terminated)'
+    role: noise
+    any-program: true
+    meaning: HAProxy was asked to stop, and has ended its worker.
   - match: "missing timeouts for {} '{}'."
     role: noise
     meaning: A warning on the configuration.
@@ -86,6 +91,7 @@ rules:
     match:
       - 'Server {server:path} is DOWN, reason: Layer4 connection problem'
       - 'Health check for server {server:path} failed, reason: Layer4 connection problem'
+    about: ['Server {backend}/', 'for server {backend}/']
     source: 'haproxy/haproxy src/check.c and cfgparse.c, and recordings of 2.6'
     examples:
       match:
@@ -101,6 +107,7 @@ rules:
       - 'Server {server:path} is DOWN, reason: Layer4 timeout'
       - 'Server {server:path} is DOWN, reason: Layer7 timeout'
       - 'Server {server:path} is DOWN, reason: Layer6 invalid response'
+    about: 'Server {backend}/'
     source: 'haproxy/haproxy src/check.c and cfgparse.c, and recordings of 2.6'
     examples:
       match:
@@ -116,6 +123,7 @@ rules:
     match:
       - 'Server {server:path} is DOWN, reason: Layer7 wrong status, code: {code:int}'
       - 'Health check for server {server:path} failed, reason: Layer7 wrong status, code: {code:int}'
+    about: ['Server {backend}/', 'for server {backend}/']
     proves: 'The server answered; the answer was not 2xx or 3xx.'
     source: 'haproxy/haproxy src/check.c and cfgparse.c, and recordings of 2.6'
     examples:
@@ -151,12 +159,14 @@ rules:
     match:
       - match: 'backend ''{backend}'' has no server available!'
         class: peer-unreachable
+        any-program: true
         object: '{backend}'
         meaning: All servers of a backend are down.
         fix: Look at the log of the services behind it; when they got new addresses, add a resolvers section.
         source: haproxy/haproxy src/backend.c @50872daa
       - match: 'backend {backend:word} has no server available!'
         class: peer-unreachable
+        any-program: true
         object: '{backend}'
         meaning: All servers of a backend are down.
         fix: Look at the log of the services behind it; when they got new addresses, add a resolvers section.
@@ -164,6 +174,7 @@ rules:
           match:
             - 'backend app has no server available!'
       - 'proxy {backend:word} has no server available!'
+    about: ['backend ''{backend}'' has no', 'backend {backend:word} has no', 'proxy {backend:word} has no']
     source: 'haproxy/haproxy src/check.c and cfgparse.c, and recordings of 2.6'
     examples:
       match:
@@ -174,18 +185,20 @@ rules:
         - '[NOTICE]   (1) : New worker (8) forked'
 
   # A new worker takes all servers to be up without saying so, and reports those that still fail.
-  - id: haproxy/reloading
-    title: 'HAProxy reloads its configuration'
-    severity: neutral
+  - id: haproxy/new-worker
+    title: 'HAProxy has started or reloaded its configuration'
+    severity: info
     match:
-      - ': Reloading HAProxy'
+      - ') : New worker ({}) forked'
+      - ') : New worker #1 ({}) forked'
     ends: ['haproxy/check-wrong-answer', 'haproxy/check-refused', 'haproxy/check-timeout', 'haproxy/no-server']
     source: 'a recording of 2.6'
     examples:
       match:
-        - '[NOTICE]   (1) : Reloading HAProxy'
-      no-match:
         - '[NOTICE]   (1) : New worker (8) forked'
+        - '[NOTICE] 004/100000 (1) : New worker #1 (8) forked'
+      no-match:
+        - '[NOTICE]   (1) : Reloading HAProxy'
 
   - id: haproxy/request-without-server
     title: 'HAProxy answered 503 because no server was left'
@@ -204,11 +217,16 @@ rules:
     severity: info
     match:
       - 'Server {server:path} is UP, reason:'
+      - 'Server {server:path} is UP/READY'
+      - 'Server {server:path} ({}) is UP/READY'
+    about: 'Server {backend}/'
     ends: ['haproxy/check-wrong-answer', 'haproxy/check-refused', 'haproxy/check-timeout', 'haproxy/no-server']
     source: 'haproxy/haproxy src/check.c and cfgparse.c, and recordings of 2.6'
     examples:
       match:
         - '[WARNING]  (8) : Server app/app1 is UP, reason: Layer7 check passed, code: 200, check duration: 3ms.'
+        - '[WARNING]  (8) : Server app/app1 is UP/READY (leaving forced maintenance).'
+        - '[WARNING]  (8) : Server app/app1 (''app'') is UP/READY (resolves again).'
       no-match:
         - '[NOTICE]   (1) : New worker (8) forked'
 

@@ -22,6 +22,8 @@ refuted-by:
     because: 'the service is not running'
   - finding: container/upstream-listens-elsewhere
     because: 'the proxy is the client'
+  - finding: haproxy/server-up
+    because: 'the health check has reached the server on that port'
   - finding: http/requests-refused
     because: 'the service receives the requests, and answers them with an error'
 risk-when:

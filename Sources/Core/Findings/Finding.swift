@@ -32,6 +32,8 @@ package struct Finding: Equatable, Sendable {
   package var fixes: [SettingChange]
   /// The objects that its lines name; nil if its signature has no `about`.
   package var mentions: Mentions?
+  /// Nil if all its lines have a time.
+  package var lastLines: LastLines?
   /// What its lines show; nil for most.
   package var condition: LoggedCondition?
 
@@ -79,6 +81,10 @@ package struct Finding: Equatable, Sendable {
     if !new.isEmpty { samples = Self.kept(samples + new, kind) }
     values.merge(other.values) { Self.bounded($0 + $1) }
     if let more = other.mentions { mentions?.merge(more) }
+    if let more = other.lastLines {
+      lastLines = lastLines ?? more
+      lastLines?.merge(more)
+    }
     for fix in other.fixes where !fixes.contains(fix) { fixes.append(fix) }
   }
 

@@ -223,7 +223,7 @@ class ReportRedaction {
     }
     update(&finding.subject, hideTenant)
     // Only the diagnosis reads these.
-    (finding.fixes, finding.mentions) = ([], nil)
+    (finding.fixes, finding.mentions, finding.lastLines) = ([], nil, nil)
   }
 
   /// Redacts the name of a tenant, which is often an e-mail address.

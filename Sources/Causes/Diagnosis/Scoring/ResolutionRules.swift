@@ -40,7 +40,12 @@ package struct ResolutionRules {
     if finding.severity >= .warning, isEndedByState(finding) { return true }
     let own: [Resolver] = lines[finding.subject] ?? []
     let resolvers: [Finding] = own.filter { Self.applies($0, to: finding) }.map(\.finding)
-    return resolvers.contains { $0.mentions == nil && Self.isLater($0, than: finding) }
+    let general = resolvers.filter { resolver in resolver.mentions == nil }
+    if finding.last == nil, let lines = finding.lastLines {
+      return lines.areFollowed(
+        bySame: resolvers.compactMap(\.lastLines), orAny: general.compactMap(\.lastLines))
+    }
+    return general.contains { resolver in Self.isLater(resolver, than: finding) }
       || Self.isEachNamedLater(finding, in: resolvers.compactMap(\.mentions))
   }
 

@@ -42,9 +42,7 @@ struct SignatureTally: Sendable {
     } else {
       update(isUnsure: isUnsure) {
         $0.add(captures, of: entry, record, source: source)
-        if let time = record.time, let thing = entry.thing(in: record) {
-          $0.mention(thing, at: time)
-        }
+        $0.mention(entry.thing(in: record), in: record, source: source)
       }
     }
   }

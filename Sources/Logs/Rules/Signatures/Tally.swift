@@ -10,6 +10,7 @@ struct Tally: Sendable {
   private var samples: [Evidence] = []
   private var values: [SmallestValues] = []
   private var mentions: Mentions?
+  private var lastLines: LastLines?
 
   private static let maxValueLength = 256  // bytes
 
@@ -30,8 +31,14 @@ struct Tally: Sendable {
     }
   }
 
-  /// Notes what a record that was counted is about.
-  mutating func mention(_ thing: String, at time: Int64) {
+  /// Notes what a record that was counted is about, and its line if it has no time.
+  mutating func mention(_ thing: String?, in record: Record, source: String) {
+    guard let time = record.time else {
+      if lastLines == nil { lastLines = LastLines() }
+      lastLines?.add(line: record.line, of: source, about: thing ?? "")
+      return
+    }
+    guard let thing else { return }
     if mentions == nil { mentions = Mentions() }
     mentions?.add(thing, at: time)
   }
@@ -53,6 +60,10 @@ struct Tally: Sendable {
       if mentions == nil { mentions = Mentions() }
       mentions?.merge(more)
     }
+    if let more = other.lastLines {
+      if lastLines == nil { lastLines = LastLines() }
+      lastLines?.merge(more)
+    }
     for list in other.values {
       for value in list.strings { add(value, to: list.name) }
     }
@@ -61,6 +72,7 @@ struct Tally: Sendable {
   /// Moves its line numbers behind lines of the same source that were counted apart.
   mutating func shift(lines: Int) {
     for index in samples.indices { samples[index].line = samples[index].line.map { $0 + lines } }
+    lastLines?.shift(by: lines)
   }
 
   private mutating func extend(to time: Int64) {
@@ -76,6 +88,7 @@ struct Tally: Sendable {
       last: last.map { Timestamp(nanoseconds: $0) },
       samples: samples, values: valuesByName, condition: signature.condition)
     if !signature.about.isEmpty { finding.mentions = mentions ?? Mentions() }
+    finding.lastLines = lastLines
     return signature.advising(finding)
   }
 
@@ -125,12 +138,13 @@ extension Tally: Codable {
     var samples: [Evidence]
     var values: [String: [String]]
     var mentions: Mentions?
+    var lastLines: LastLines?
   }
 
   init(from decoder: any Decoder) throws {
     let stored = try Stored(from: decoder)
     (count, first, last) = (stored.count, stored.first, stored.last)
-    (samples, mentions) = (stored.samples, stored.mentions)
+    (samples, mentions, lastLines) = (stored.samples, stored.mentions, stored.lastLines)
     for (name, list) in stored.values {
       for value in list { add(value, to: name) }
     }
@@ -139,7 +153,7 @@ extension Tally: Codable {
   func encode(to encoder: any Encoder) throws {
     try Stored(
       count: count, first: first, last: last, samples: samples, values: valuesByName,
-      mentions: mentions
+      mentions: mentions, lastLines: lastLines
     )
     .encode(to: encoder)
   }
