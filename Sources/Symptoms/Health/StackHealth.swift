@@ -156,12 +156,13 @@ package struct StackHealth: Equatable, Sendable {
 extension OutageOnset {
   /// One period that is over for each of its faults.
   fileprivate var endedFaults: [OutageOnset] {
-    let routes = service(outage.front)?.activity.routes ?? []
+    let activity = service(outage.front)?.activity
     return (outage.parts.isEmpty ? [outage] : outage.parts).map { fault in
-      let route = routes.first { route in route.text == fault.route }
+      let route = activity?.routes.first { route in route.text == fault.route }
+      let openFailures = route.flatMap { route in activity?.openFailures(of: route) }
       var period = self
       period.outage = fault
-      period.outage.isRouteUntried = fault.status == .ongoing && route?.openFailures != nil
+      period.outage.isRouteUntried = fault.status == .ongoing && openFailures != nil
       period.outage.status = .over
       return period
     }

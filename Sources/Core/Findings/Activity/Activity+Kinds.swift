@@ -137,10 +137,6 @@ extension Activity {
 
     init(_ text: String) { self.text = text }
 
-    /// The server errors since its last success or usual answer.
-    package var openFailures: Burst? {
-      resumedRefusals == nil ? failures.last(after: successes) : nil
-    }
     /// The refusals since its last success, and the redirects since its last page.
     package var openRefusals: Burst? { refusals.last(after: successes) }
     package var openRedirects: Burst? { redirects.last(after: pages) }

@@ -35,26 +35,3 @@ extension Activity {
     return abs(one.seconds(since: other)) <= maxDistanceToRefusal.seconds
   }
 }
-
-extension Activity.Route {
-  /// So many answers make a habit, and end server errors that came by turns with them.
-  private static let minUsualAnswers = 3
-
-  /// Its latest refusals, if they were its usual answer before its server errors and are so again.
-  package var resumedRefusals: Burst? {
-    guard let failure = failures.kept.last else { return nil }
-    let usual = usage?.refusals.first { refusals in
-      let hasAlternated = refusals.count > refusals.beforeFailure + refusals.sinceFailure
-      return refusals.beforeFailure >= Self.minUsualAnswers
-        && refusals.beforeFailure > failures.kept.first?.first.successes ?? 0
-        && refusals.sinceFailure >= (hasAlternated ? Self.minUsualAnswers : 1)
-        // A login or a limit turns a request away before it reaches the code that failed.
-        && (refusals.kind == .otherRefusal || isOfGateway(failure))
-    }
-    return usual?.runs.kept.last
-  }
-
-  private func isOfGateway(_ failures: Burst) -> Bool {
-    responses(ending: failures) { last in last.outcome == .failed }?.kind.isOfGateway == true
-  }
-}

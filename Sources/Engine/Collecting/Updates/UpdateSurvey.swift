@@ -67,7 +67,8 @@ struct UpdateSurvey {
         }
     }
     return hasOpenError
-      || log.activity.routes.contains { route in route.openFailures != nil || route.isAlwaysRefused
+      || log.activity.routes.contains { route in
+        log.activity.openFailures(of: route) != nil || route.isAlwaysRefused
       }
   }
 

@@ -92,7 +92,10 @@ struct ErrorListing {
       [.minor, .background].contains(status) && judged?.0.level ?? .note >= .error
     let failsNow =
       health.services[service.name]?.incident != nil
-      && failed.contains { $0.openFailures?.last.record ?? 0 >= group.last.record }
+      && failed.compactMap(service.activity.openFailures).contains { failures in
+        (failures.first.record - HealthPolicy.lastRecords...failures.last.record)
+          .contains(group.last.record)
+      }
       && entry.isTolerated
     let isUsualAtStart = service.cluster != nil || judged?.0.failureClass?.isAboutPeer == true
     // Redis writes its banner at the level of a warning.
@@ -233,7 +236,8 @@ struct ErrorListing {
         entry.isTolerated =
           !health.outages.contains { $0.overlaps(responses.last, nil, within: 0) }
           && table.since.flatMap { responses.last?.seconds(since: $0) } ?? 0 >= 0
-        if route.openFailures != nil, health.services[service.name]?.incident != nil {
+        let isOpen = service.activity.openFailures(of: route) != nil
+        if isOpen, health.services[service.name]?.incident != nil {
           entry.status = .current
         }
         return entry

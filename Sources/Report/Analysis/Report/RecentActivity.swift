@@ -120,7 +120,7 @@ struct RecentActivity {
     // The responses of 404 have an entry of their own.
     let entries = Dictionary(grouping: routes, by: \.text)
     let runs = routes.compactMap { route -> (count: Int, text: String)? in
-      guard let burst = route.openFailures ?? route.openRefusals, isRecent(burst),
+      guard let burst = activity.openFailures(of: route) ?? route.openRefusals, isRecent(burst),
         !isOfPastOutage(burst),
         let ending = route.responses(ending: burst, where: { $0.outcome != .done }),
         ![.loginRequired, .notFound].contains(ending.kind)

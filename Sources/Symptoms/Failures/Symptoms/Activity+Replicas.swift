@@ -19,7 +19,7 @@ extension Activity {
   private func openTrouble(at end: Timestamp?) -> Int {
     let silence = lastActive.flatMap { own in end?.seconds(since: own) } ?? 0
     guard silence <= HealthPolicy.repairDelay else { return 0 }
-    if routes.contains(where: { route in route.openFailures != nil }) { return 2 }
+    if routes.contains(where: { route in openFailures(of: route) != nil }) { return 2 }
     let success = lastRequests.successes.last?.record ?? 0
     return errors.all.contains { group in !group.key.isWarning && group.last.record > success }
       ? 1 : 0

@@ -160,7 +160,7 @@ package struct LogAnalysis: Sendable {
   /// The records of replicas are not in the order of time, and a job's line has its own error.
   private static func failuresBeforeSuccess(in activity: Activity) -> Set<Int> {
     guard !activity.hasReplicas, activity.unit == .request else { return [] }
-    guard activity.routes.allSatisfy({ route in route.openFailures == nil }) else { return [] }
+    guard activity.routes.compactMap(activity.openFailures).isEmpty else { return [] }
     return Set(activity.routes.compactMap { route in route.failures.kept.last?.last.record })
   }
 

@@ -27,7 +27,7 @@ struct OpenRequests {
   static func all(in activity: Activity, among lastErrors: [Activity.Request]) -> [OpenRequests] {
     let groups = Dictionary(grouping: lastErrors, by: \.kind).flatMap { kind, requests in
       let success = RouteHistory.lastSuccess(ofRoute: kind, in: activity)?.record ?? 0
-      let isBackToUsual = activity.routes(hash: kind).contains { $0.resumedRefusals != nil }
+      let isBackToUsual = !activity.routes(hash: kind).compactMap(activity.resumedRefusals).isEmpty
       let unresolved = requests.filter { request in
         request.record >= success && !(isBackToUsual && request.isServerError)
       }
@@ -75,7 +75,7 @@ struct OpenRequests {
     guard burst.last.record < activity.lastRequests.all.first?.record ?? 0, !route.isProbe,
       !activity.hasLapsed(burst.first)
     else { return nil }
-    let isOfFailures = burst == route.openFailures
+    let isOfFailures = burst == activity.openFailures(of: route)
     let ending = route.responses(ending: burst) { responses in
       isOfFailures ? responses.outcome == .failed : responses.outcome.isClientError
     }

@@ -23,7 +23,7 @@ package struct PathScans {
 
   /// Whether a route has never succeeded, and a scanner was the last to ask for it.
   package func explainFailures(of route: Activity.Route) -> Bool {
-    guard route.successes == 0, let failures = route.openFailures else { return false }
+    guard route.successes == 0, let failures = route.failures.kept.last else { return false }
     return contain(record: failures.last.record)
   }
 

@@ -12,9 +12,9 @@ package struct PartialFailure: Sendable {
   let successesNeeded: Int
 
   /// Nil if the route's last fault failed every attempt, or if its failures are strays.
-  init?(of route: Activity.Route, errors: [ErrorGroup]) {
+  init?(of route: Activity.Route, in activity: Activity) {
     let recent = Self.lastFault(among: route.failures.kept.suffix(Bursts.newestRuns))
-    let runs = Self.runsOfLastError(among: recent, errors)
+    let runs = Self.runsOfLastError(among: recent, activity.errors.all)
     guard let first = runs.first?.first, let last = runs.last else { return nil }
     let isUntried = route.usage?.hasUntriedPaths(after: last) == true
     guard runs.count > 1 || isUntried else { return nil }
@@ -30,6 +30,11 @@ package struct PartialFailure: Sendable {
     }
     let isSeldomUsed = route.successes <= rate.failures * HealthPolicy.longSeries
     guard isSeldomUsed || !rate.isStray else { return nil }
+    guard runs.count > 1 else { return }
+    // A seldom used route that meets several outages seems to fail and succeed by turns.
+    let outages = activity.endedOutages(besides: route)
+    let ownRuns = runs.count { run in !outages.contains { outage in outage.contains(run) } }
+    guard ownRuns > 1 else { return nil }
   }
 
   /// Leaves out the failures of an earlier error that had ended before the last error began.
@@ -52,7 +57,7 @@ package struct PartialFailure: Sendable {
   }
 
   /// The runs of failures after the last stretch of successes that the failures around it cannot explain.
-  private static func lastFault(among runs: ArraySlice<Burst>) -> ArraySlice<Burst> {
+  static func lastFault(among runs: ArraySlice<Burst>) -> ArraySlice<Burst> {
     let start = runs.indices.dropFirst().last { index in
       let stretch = runs[index].first.successes - runs[index - 1].last.successes
       let sides = [runs[index...], runs[..<index], runs[..<index].suffix(1)]

@@ -18,15 +18,17 @@ struct RouteHistories {
 
   /// Whether the requests that failed have succeeded again, and more of them than by chance.
   func hasRecovered(from burst: Burst, laterSuccesses later: Int) -> Bool {
+    let recovered = routes.flatMap(\.resolvedFailures).filter(burst.contains)
     // A route that nobody requests any more shares the recovery of one that failed with it.
-    let recoveredAtEnd = routes.flatMap(\.resolvedFailures).filter { run in
-      burst.contains(run) && burst.last.seconds(since: run.last) ?? 0 <= OutagePolicy.lag
+    let recoveredAtEnd = recovered.filter { run in
+      burst.last.seconds(since: run.last) ?? 0 <= OutagePolicy.lag
     }
+    let hasEnded = 2 * recovered.map(\.count).reduce(0, +) > burst.count
     for route in routes {
       guard let failures = route.unresolvedFailures, failures.meets(burst) else { continue }
+      // A route that has failed again since then keeps its later period open, and not this one.
+      if hasEnded, failures.last.record > burst.last.record { continue }
       guard route.partialFailure == nil else { return false }
-      // No success divides the faults of a route that always refuses, so a later one is another.
-      if !recoveredAtEnd.isEmpty, route.hasGivenUsualRefusal(after: burst.last) { continue }
       let beganWithOthers = recoveredAtEnd.contains { run in
         run.first.seconds(since: failures.first) ?? 0 <= max(OutagePolicy.lead, run.tolerance)
       }

@@ -10,7 +10,7 @@ package struct RouteHistory: Sendable {
   package init(of route: Activity.Route, in activity: Activity) {
     self.route = route
     self.activity = activity
-    partialFailure = PartialFailure(of: route, errors: activity.errors.all)
+    partialFailure = PartialFailure(of: route, in: activity)
   }
 
   package var rate: FailureRate { partialFailure?.rate ?? .always }
@@ -20,9 +20,10 @@ package struct RouteHistory: Sendable {
 
   /// The failures from which it has not recovered; nil if it works.
   package var unresolvedFailures: Burst? {
-    guard successesInRow < partialFailure?.successesNeeded ?? 1, route.resumedRefusals == nil
+    guard successesInRow < partialFailure?.successesNeeded ?? 1,
+      activity.resumedRefusals(of: route) == nil
     else { return nil }
-    return partialFailure?.failures ?? route.openFailures
+    return partialFailure?.failures ?? activity.openFailures(of: route)
   }
 
   /// The same, unless they are one or two accidents of a busy route or of a gateway that serves again.
@@ -53,16 +54,6 @@ package struct RouteHistory: Sendable {
     route.responses.filter { responses in responses.outcome == .done }.compactMap(\.last).max()
   }
 
-  /// Whether it has never succeeded, and has refused a request in its usual way since a record.
-  func hasGivenUsualRefusal(after place: Occurrence) -> Bool {
-    guard route.successes == 0, let all = route.usage?.refusals else { return false }
-    return all.contains { refusals in
-      let last: Int = refusals.runs.kept.last?.last.record ?? 0
-      return refusals.kind == .otherRefusal && refusals.beforeFailure >= HealthPolicy.minRepeats
-        && last > place.record
-    }
-  }
-
   /// The refusals that no success has followed.
   package var unresolvedRefusals: Burst? {
     route.openRefusals.flatMap { run in hasSucceeded(after: run.last) ? nil : run }
@@ -72,7 +63,7 @@ package struct RouteHistory: Sendable {
   package var uninterruptedRuns: [Burst] {
     guard !activity.lastRequests.hasGaps else { return [] }
     let refusals = route.openRefusals.flatMap { run in hasSucceeded(after: run.first) ? nil : run }
-    return [route.openFailures, refusals].compactMap(\.self)
+    return [activity.openFailures(of: route), refusals].compactMap(\.self)
   }
 
   /// The 404s of a route have an entry of their own, which does not count the route's successes.

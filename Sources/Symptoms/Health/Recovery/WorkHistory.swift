@@ -164,7 +164,7 @@ package struct WorkHistory: Sendable {
     }
     let route = history.route
     let lastFailure = route.failures.kept.last?.last
-    if let usual = route.resumedRefusals {
+    if let usual = activity.resumedRefusals(of: route) {
       return Attempts(lastFailure: lastFailure, lastSuccess: Moment(usual.last))
     }
     let needed = max(history.partialFailure?.successesNeeded ?? 1, former.rate.successesNeeded)

@@ -22,6 +22,24 @@ struct UsualAnswerTests {
     #expect(try log(before: before, after: after).told() == ["api is failed"])
   }
 
+  /// A sign-up every ten seconds, which mostly gets 409 and fails in two periods.
+  private func seldomSignUps(failsAlone: Bool) -> TimedStackLog {
+    var log = TimedStackLog()
+    for second in 0..<235 {
+      let isBroken = (100..<110).contains(second) || (200..<220).contains(second)
+      log.request(at: second, status: isBroken && !failsAlone ? 500 : 200)
+      guard second % 10 == 5, second < 230 else { continue }
+      log.request("/join", at: second, status: isBroken ? 500 : second % 150 == 5 ? 201 : 409)
+    }
+    return log
+  }
+
+  @Test(arguments: [(false, "RECOVERED"), (true, "FAULTY")])
+  func aSeldomUsedRouteRecoversWithTheOutagesThatItMet(failsAlone: Bool, verdict: String) throws {
+    let report = try seldomSignUps(failsAlone: failsAlone).report()
+    #expect(report.hasPrefix(verdict), "\(report)")
+  }
+
   private func report(of statuses: [Int]) throws -> String {
     var log = TimedStackLog()
     log.add("api-1", at: 0, "Listening on port 8000")
