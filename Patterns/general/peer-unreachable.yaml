@@ -30,6 +30,10 @@ rules:
       - 'UND_ERR_CONNECT_TIMEOUT'
       - 'request canceled while waiting for connection'
       - 'details = "Deadline Exceeded"'
+      - 'timeout of {:int}ms exceeded'
+      - 'The operation was aborted due to timeout'
+      - 'Net::ReadTimeout'
+      - 'Net::OpenTimeout'
     examples:
       match:
         - 'details = "Deadline Exceeded"'

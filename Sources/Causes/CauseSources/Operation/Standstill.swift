@@ -76,7 +76,7 @@ package struct Standstill {
   }
 
   /// Whether it may only wait for another service that fails.
-  var mayFollow: Bool { if case .silent = kind { true } else { false } }
+  package var mayFollow: Bool { if case .silent = kind { true } else { false } }
 
   /// The cause, without its remedy.
   package var candidate: Candidate {

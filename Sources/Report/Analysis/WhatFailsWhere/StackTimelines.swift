@@ -264,7 +264,9 @@ final class StackTimelines {
     guard !signatures.ignored.covers(cause),
       let index = timelines.firstIndex(where: { $0.name == name })
     else { return }
-    timelines[index].faults.append(ServiceTimeline.ReportedError(cause.title, since: cause.first))
+    var fault = ServiceTimeline.ReportedError(cause.title, since: cause.first)
+    fault.blocksClients = !standstill.mayFollow
+    timelines[index].faults.append(fault)
     addIndirectClients(ofFrozen: name)
   }
 

@@ -109,7 +109,7 @@ extension RootSearch {
     if dependency.isUp, dependency.symptom?.kind == .refusedRequests, service.logsOwnError {
       return false
     }
-    if service.mayBeBlocked, dependency.leadsOutage { return true }
+    if service.mayBeBlocked, dependency.leadsOutage || dependency.blocksClients { return true }
     let isAsSevere = dependency.severity >= min(service.severity, .failing)
     let lead = service.since.flatMap { dependency.since?.seconds(since: $0) } ?? 0
     // A crash may be preceded by a time of trouble, but a stop is not.

@@ -124,6 +124,8 @@ struct TroubledService {
   /// The nodes of a cluster are one group, and so are all stopped services.
   var group: String? { timeline.cluster ?? (severity == .stopped && !isWaiting ? "" : nil) }
   var isUp: Bool { severity < .stopped }
+  /// Whether it runs, and still answers nobody.
+  var blocksClients: Bool { timeline.faults.contains(where: \.blocksClients) }
   var hasEnded: Bool { !isUp || harm == .dead }
 
   /// Whether the engine could not reach what its start needs, such as the server of a log driver.

@@ -50,6 +50,8 @@ package struct ServiceTimeline: Equatable, Sendable {
     package var since: Timestamp?
     /// The engine's own words.
     package var message: String?
+    /// Whether a reading shows that it answers nobody, as when its process is frozen.
+    package var blocksClients: Bool = false
 
     package init(_ text: String, since: Timestamp? = nil, message: String? = nil) {
       self.message = message

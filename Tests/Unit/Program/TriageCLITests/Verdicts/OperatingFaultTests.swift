@@ -47,6 +47,29 @@ struct OperatingFaultTests {
     #expect(try report(["listening on :80"], reading: reading).contains("SIGCONT") == isFault)
   }
 
+  @Test(arguments: [("http://rates:3000", 1), ("http://example.com", 2)])
+  func aFrozenServerAndItsFailingClientAreOneIncident(server: String, incidents: Int) throws {
+    var stack = MadeStack()
+    stack.add("api")
+    stack.add("rates")
+    stack.files["compose.yaml"] = """
+      services:
+        api: {image: shop, environment: {RATES_URL: "\(server)"}}
+        rates: {image: shop}
+      """
+    stack.log("rates", at: 0, "listening on :3000")
+    for second in 0..<120 {
+      if second >= 100 { stack.log("api", at: second, "QuoteError: the quote is empty") }
+      let status = second < 100 ? 200 : 500
+      stack.log("api", at: second, #"10.0.0.1 - - "POST /orders HTTP/1.1" \#(status) 1"#)
+    }
+    var check = ContainerCheck(container: "shop-rates-1")
+    check.reading = ContainerReading()
+    check.reading?.processes = ProcessStates(top: "1 0 T node", main: 1)
+    stack.files["checks.json"] = String(decoding: ChecksFile([check]).json, as: UTF8.self)
+    #expect(try (stack.json()["incidents"] as? [Any])?.count == incidents)
+  }
+
   @Test(arguments: [(60, true), (1, false)])
   func onlyALastingLockIsAFault(seconds: Int, isFault: Bool) throws {
     var reading = ContainerReading()
