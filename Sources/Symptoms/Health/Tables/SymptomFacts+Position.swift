@@ -86,7 +86,7 @@ extension SymptomFacts {
     let isEveryday = (symptom.isRoutine || symptom.isAboutClient) && !symptom.isAboutPeer
     let isRetried =
       symptom.count > 1 && recordsSince <= 1 && !precedesAnySuccess && !isEveryday
-      && !service.isExcerpt && secondsSince ?? 0 < HealthPolicy.longTime
+      && !service.isExcerpt && secondsSince ?? 0 < HealthPolicy.longTime && !wasSurvivedBefore
     // A log alone does not show that the program has survived its last line, however long it ran.
     let endsLongLog =
       service.isLogOnly && !service.isExcerpt && recordsSince == 0 && symptom.hasLevel
@@ -99,6 +99,13 @@ extension SymptomFacts {
   var isWithoutWorkSince: Bool {
     successesSince == 0 && ordinarySince < HealthPolicy.lastRecords
       && servedSince.max() ?? 0 <= HealthPolicy.sameEvent
+  }
+
+  /// Whether the service served many requests after the time before, so that the error is last by chance.
+  private var wasSurvivedBefore: Bool {
+    guard let previous = symptom.recent.dropLast().last else { return false }
+    return log.successes.count { success in success.record > previous.record }
+      >= HealthPolicy.longSeries
   }
 
   /// Whether the last thing that a server did ended in an exception.

@@ -76,6 +76,10 @@ extension SymptomTableTests {
       "an error and its retry", server.logs(.error, at: [99, 100]), at: 100, .unconfirmed,
       "error-at-end"),
     Case(
+      "an error that many requests followed the time before",
+      server.logs(.error, at: [40, 100]).logs(.success, every: 1, 41...99), at: 100, .minor,
+      "single"),
+    Case(
       "a full disk", server.logs(.bad("no space", .error, .diskFull), at: [99]), at: 100,
       .unconfirmed, "error-at-end"),
     Case(
