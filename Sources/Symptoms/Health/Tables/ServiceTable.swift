@@ -265,8 +265,11 @@ struct ServiceFacts {
     if let container, container.hasCrashedAfterStartup || !container.pastCrashes.isEmpty {
       let crashes = container.pastCrashes
       let status = crashes.last?.exitCode.map { " with exit status \($0)" } ?? ""
-      return past(
-        .down, "crashed\(status)", crashes.first?.end, crashes.last?.end ?? container.finished)
+      let lastCrash = crashes.last?.end ?? container.finished
+      // It was down until its next start, for which a crash loop waits longer each time.
+      let starts = (container.earlierRuns + container.runs).map(\.start) + [container.started]
+      let back = starts.compactMap(\.self).filter { start in start >= lastCrash ?? start }.min()
+      return past(.down, "crashed\(status)", crashes.first?.end, lastCrash.map { back ?? $0 })
     }
     if let end = timeline.log.earlierRunEnd,
       let last = symptoms(.past).first(where: { symptom in
