@@ -50,9 +50,12 @@ package struct BackgroundErrors {
   {
     if namesUnknownPath(group, in: service.activity) { return .clientMistake }
     guard !group.key.isWarning else { return nil }
-    if working.contains(where: { client in accompaniesRejections(group, in: client.activity) }) {
-      return .clientMistake
+    // The rules of a product know more harmless errors than those that hold for any program.
+    let isHarmless = { group.isHarmless || symptom(of: kind, in: service)?.isRoutine == true }
+    let isRejection = working.contains { client in
+      accompaniesRejections(group, in: client.activity, isHarmless: isHarmless)
     }
+    if isRejection { return .clientMistake }
     guard group.count > 1 else { return nil }
     // Other services speak only for an error that a rule knows as a client's mistake.
     let witnesses = group.isHarmless ? working : [service]
@@ -67,10 +70,12 @@ package struct BackgroundErrors {
 
   /// A crash, a refused login or an unreachable server is never routine, however often it occurs.
   private func isWeak(_ kind: Activity.Kind, in service: ServiceTimeline) -> Bool {
-    guard let burst = kind.bursts.kept.last, let symptom = read(kind, burst, service.name) else {
-      return false
-    }
+    guard let symptom = symptom(of: kind, in: service) else { return false }
     return symptom.level < .fatal && [nil, .fileMissing].contains(symptom.failureClass)
+  }
+
+  private func symptom(of kind: Activity.Kind, in service: ServiceTimeline) -> Symptom? {
+    kind.bursts.kept.last.flatMap { burst in read(kind, burst, service.name) }
   }
 
   // MARK: Mistakes of clients
@@ -91,7 +96,9 @@ package struct BackgroundErrors {
   }
 
   /// Whether the error began and ended with the ordinary 4xx responses of a route, and is as frequent.
-  private func accompaniesRejections(_ group: ErrorGroup, in activity: Activity) -> Bool {
+  private func accompaniesRejections(
+    _ group: ErrorGroup, in activity: Activity, isHarmless: () -> Bool
+  ) -> Bool {
     activity.routes.contains { route in
       route.responses.contains { responses in
         guard Self.coincide(responses.first, group.first),
@@ -102,10 +109,10 @@ package struct BackgroundErrors {
           return group.count > 1 && Self.isUnknownPath(route, in: activity)
         }
         guard responses.kind == .otherRefusal else { return false }
-        guard route.successes > 0 else { return group.isHarmless }
+        guard route.successes > 0 else { return isHarmless() }
         // A route that has often alternated with successes rejects a few in a row by chance.
         let inRow = route.refusals.kept.map(\.count).max() ?? 0
-        let isUsual = group.isHarmless || route.refusals.count - inRow >= HealthPolicy.minRepeats
+        let isUsual = isHarmless() || route.refusals.count - inRow >= HealthPolicy.minRepeats
         return inRow < (isUsual ? HealthPolicy.longSeries : HealthPolicy.minRepeats)
       }
     }
