@@ -14,7 +14,10 @@ struct FailedWork: Equatable {
       outage.overlaps(burst.first.time, burst.last.time, within: 0)
     }
     var names: [UInt64: String] = [:]
-    let cells = (activity.failureCells?.all ?? []).filter { cell in isWithin(cell.failures) }
+    // Some proxies log the time at which a request began, so its last line need not be its latest.
+    let cells = (activity.failureCells?.all ?? []).filter { cell in
+      isWithin(cell.failures) || !activity.hasReplicas && outage.failures.contains(cell.failures)
+    }
     let ofCells = cells.map { cell in
       let name = names[cell.route] ?? activity.routes(hash: cell.route).first?.text ?? ""
       names[cell.route] = name

@@ -45,7 +45,15 @@ struct OutageDivision {
       return hasEnded && Self.isBrief(moment) && moment.count >= HealthPolicy.minRepeats
         && 2 * moment.count >= failures(of: moment).total
     }
-    return moments.suffix(OutagePolicy.maxOutages).map(startingWithError)
+    let others = work.filter { share in !share.isGatewayError }
+      .overlapping(within: OutagePolicy.lead, by: \.failures).compactMap(\.span)
+    // While a server is away, its clients fail too. Together they are one outage, or one deployment.
+    let alone = moments.filter { moment in
+      !others.contains { other in
+        other.count >= HealthPolicy.minRepeats && other.distance(to: moment) <= OutagePolicy.lag
+      }
+    }
+    return alone.suffix(OutagePolicy.maxOutages).map(startingWithError)
   }
 
   /// The first request of a deployment may have a route that failed before; the front's error dates it.

@@ -153,7 +153,8 @@ extension OutageOnset {
   func endedAtOnset(_ service: ServiceTimeline, isRestarted: Bool) -> Bool {
     guard let first = outage.first, !service.isFinishedJob else { return false }
     // A proxy that logs the failures was running, however shortly before it had been replaced.
-    if service.isProxy, outage.kind == .failed, outage.services.contains(service.name), !isRestarted
+    if service.isProxy, outage.kind == .failed, outage.services.contains(service.name),
+      !isRestarted || outage.countsRequests && service.name == outage.front
     {
       return false
     }

@@ -1,4 +1,4 @@
-package import Findings
+import Findings
 
 /// What began with an outage: new kinds of lines, and the ends and starts of runs.
 ///
@@ -120,7 +120,9 @@ struct OutageOnset {
     var found: [NewKind] = []
     for service in services.prefix(OutagePolicy.maxServices) {
       for kind in service.notableKinds {
-        let bursts = kind.bursts.kept.filter(beganWithOutage).filter(isOfThisFault)
+        let bursts = kind.bursts.kept.filter { burst in
+          beganWithOutage(burst, in: service) && isOfThisFault(burst)
+        }
         guard let burst = bursts.max(by: { $0.count < $1.count }),
           isWanted(service, kind), isNew(kind, burst, in: service, among: all)
         else { continue }
@@ -161,8 +163,26 @@ struct OutageOnset {
     }
   }
 
-  /// Leaves out the failed connections that came only with the restart which ended another error.
+  /// Whether a gateway missed its server only for moments, and that server answered the other failures.
+  private var hasOnlyMomentsWithoutServer: Bool {
+    guard let front = service(outage.front), let seconds = outage.failures.seconds else {
+      return false
+    }
+    let missed = FailedWork.all(of: outage, in: front.activity).filter(\.isGatewayError)
+    let moments = missed.overlapping(within: OutagePolicy.lead, by: \.failures).compactMap(\.span)
+    return !missed.isEmpty && 2 * missed.total < outage.failures.count
+      && moments.compactMap(\.seconds).reduce(0, +) * Double(HealthPolicy.workPerError) < seconds
+      && (outage.restarted + unlogged).contains { name in name != front.name }
+  }
+
+  /// Leaves out the failed connections that came only with the restarts around another error.
   private func withoutErrorsOfRepair(_ lines: [Line]) -> [Line] {
+    if outage.status == .over, hasOnlyMomentsWithoutServer {
+      return lines.filter { line in
+        let length = line.symptom.last.seconds(since: line.symptom.first) ?? 0
+        return !line.passesOn || !line.service.isProxy && length > OutagePolicy.lag
+      }
+    }
     func isLate(_ line: Line) -> Bool {
       line.symptom.first.seconds(since: Moment(outage.failures.first)) ?? 0 > OutagePolicy.lead
     }
@@ -197,7 +217,7 @@ struct OutageOnset {
   }
 
   /// Whether a burst lies within the outage, and either repeats or came at its beginning.
-  private func beganWithOutage(_ burst: Burst) -> Bool {
+  private func beganWithOutage(_ burst: Burst, in service: ServiceTimeline) -> Bool {
     let failures = outage.failures
     guard let delay = burst.first.seconds(since: failures.first),
       let overhang = burst.last.seconds(since: failures.last),
@@ -212,7 +232,9 @@ struct OutageOnset {
     if burst.count >= HealthPolicy.minRepeats {
       return burst.last.seconds(since: failures.first) ?? 0 >= -OutagePolicy.lead
     }
-    return (-OutagePolicy.lead...OutagePolicy.lag).contains(delay)
+    // A proxy declares a server down only after several failed health checks.
+    let maxDelay = service.isProxy ? OutagePolicy.lead : OutagePolicy.lag
+    return (-OutagePolicy.lead...maxDelay).contains(delay)
   }
 
   /// Whether the quiet times have far fewer of these lines than the outage.
@@ -223,20 +245,23 @@ struct OutageOnset {
     let lead = outage.failures.first.seconds(since: burst.first) ?? 0
     let pace = (burst.seconds ?? 0) / Double(max(1, burst.count - 1))
     if kind.role != .error, lead > OutagePolicy.lead, pace > OutagePolicy.lag { return false }
+    // A proxy that starts before its servers misses them, in the words of a later outage.
+    let waits = service.isProxy ? kind.bursts.kept.filter(service.isAtFirstStart) : []
     // A few lines of a kind that also comes while all is well must go with most failures.
     let share = (burst.sharedSeconds(with: outage.failures) + 1) / ((burst.seconds ?? 0) + 1)
     let inside = Double(burst.count) * max(0, share)
     if outage.failedRequests != nil, inside < Double(HealthPolicy.longSeries),
       inside * HealthPolicy.margin < Double(outage.failures.count)
     {
-      let strays = kind.bursts.kept.flatMap { [$0.first, $0.last] }.filter { place in
+      let later = kind.bursts.kept.filter { other in !waits.contains(other) }
+      let strays = later.flatMap { [$0.first, $0.last] }.filter { place in
         place.time != nil
           && !all.contains { $0.overlaps(place.time, nil, within: OutagePolicy.lead) }
       }
       if Set(strays.map(\.record)).count > 1 { return false }
     }
     let inOutages = kind.bursts.kept.filter { other in
-      other == burst
+      other == burst || waits.contains(other)
         || all.contains {
           $0.overlaps(other.first.time, other.last.time, within: OutagePolicy.lead)
         }
@@ -274,101 +299,5 @@ struct OutageOnset {
     let expected = Double(earlier.count) * laterSeconds / seconds
     return recordGap > 1 && Double(later.count) < HealthPolicy.margin * expected
       && Double(pause) <= max(Double(HealthPolicy.lastRecords), HealthPolicy.quietGaps * recordGap)
-  }
-}
-
-extension ServiceTimeline {
-  private var allRuns: [ContainerTimeline.Run] {
-    (container?.earlierRuns ?? []) + (container?.runs ?? [])
-  }
-
-  /// The starts that its ready lines and the engine show.
-  package var starts: [Burst] {
-    let times = ([container?.started] + allRuns.map(\.start)).compactMap { $0 }
-    let recorded = times.map { Occurrence(record: 0, line: 0, time: $0) }
-    return readyLines + recorded.map { Burst(first: $0, last: $0, count: 1) }
-  }
-
-  /// Whether a ready line follows a reload of its configuration, and no start of its container.
-  package func isReload(at start: Timestamp) -> Bool {
-    func isJustBefore(_ time: Timestamp?) -> Bool {
-      time.map { time in (0...OutagePolicy.lag).contains(start.seconds(since: time)) } ?? false
-    }
-    let lines = activity.kinds.filter { kind in WorkSign.configurationReload.isIn(kind.text) }
-    return lines.flatMap(\.bursts.kept).contains { burst in isJustBefore(burst.last.time) }
-      && !([container?.started] + allRuns.map(\.start)).contains(where: isJustBefore)
-  }
-
-  /// The times of the lines about its own stops.
-  var loggedStops: [Timestamp] {
-    let kinds = activity.kinds.filter { kind in
-      kind.role != .error && WorkSign.stop.isIn(kind.text)
-    }
-    return kinds.flatMap(\.bursts.kept).flatMap { [$0.first, $0.last] }.compactMap(\.time)
-  }
-
-  /// The ends of its runs that the engine knows.
-  var ends: [Timestamp] { (allRuns.map(\.end) + [container?.finished]).compactMap { $0 } }
-
-  /// The first line about its own stop, within some seconds from a moment.
-  func stopLine(_ seconds: ClosedRange<Double>, from moment: Occurrence) -> DecisiveLine? {
-    let lines = activity.kinds.filter { $0.role != .error }.flatMap { kind in
-      kind.bursts.kept.map(\.first).filter { place in
-        seconds.contains(place.seconds(since: moment) ?? .infinity) && WorkSign.stop.isIn(kind.text)
-      }.map { line(kind, at: $0) }
-    }
-    return lines.min { $0.evidence.line ?? 0 < $1.evidence.line ?? 0 }
-  }
-
-  /// A line without the logger's timestamp, or only its error if the line holds that as JSON.
-  fileprivate func errorText(of kind: Activity.Kind, in line: String) -> String {
-    let group = activity.errors.all.first { group in group.key.matches(kind.first.errorKey) }
-    guard let error = group?.error else { return line }
-    if error.type != nil, line.contains("{\"") { return error.text }
-    guard line.first?.isNumber == true else { return line }
-    guard let range = line.firstRange(of: error.text) else {
-      return error.type != nil && line.hasSuffix(error.message) ? error.text : line
-    }
-    return String(line[range.lowerBound...])
-  }
-
-  /// A kind may keep all fields of a structured warning; its error group has the message alone.
-  func message(of kind: Activity.Kind) -> String {
-    let group = activity.errors.all.first {
-      $0.first.record == kind.bursts.kept.first?.first.record
-    }
-    return group?.sample.text ?? String(kind.text.prefix { $0 != "\n" })
-  }
-
-  private func instance(of kind: Activity.Kind, at place: Occurrence) -> ErrorGroup.Instance? {
-    activity.errors.all.first { group in group.key.matches(kind.first.errorKey) }?
-      .instance(at: place)
-  }
-
-  /// The kind without the values of its first record, if no sample of a later burst was kept.
-  fileprivate func sampled(_ kind: Activity.Kind, at place: Occurrence) -> Activity.Kind {
-    guard kind.bursts.kept.first?.first != place, instance(of: kind, at: place) == nil else {
-      return kind
-    }
-    var own = kind
-    let group = activity.errors.all.first { group in group.key.matches(kind.first.errorKey) }
-    if let latest = kind.latest, kind.bursts.kept.last?.first == place {
-      own.first = latest
-    } else if let error = group?.error, error.type != nil, place.time != nil {
-      own.first.excerpt = Excerpt(written: error.text, message: error.text)
-    }
-    return own
-  }
-
-  /// A line of the burst that begins at a place, with the values of that time where they were kept.
-  func line(_ kind: Activity.Kind, at place: Occurrence) -> DecisiveLine {
-    // A kind may have begun in the log of an earlier container.
-    let isLatest = kind.bursts.kept.dropFirst().last?.first == place
-    let ofLatest = isLatest ? kind.latest?.excerpt.words.message.prefix { $0 != "\n" } : nil
-    let text = instance(of: kind, at: place)?.line.text ?? ofLatest.map(String.init)
-    let evidence = Evidence(
-      source: isLatest ? kind.latest?.source ?? kind.source : kind.source, line: place.line,
-      time: place.time, text: text ?? message(of: kind), errorKey: kind.first.errorKey)
-    return DecisiveLine(service: name, evidence: evidence)
   }
 }

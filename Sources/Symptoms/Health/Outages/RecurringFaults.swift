@@ -40,7 +40,11 @@ struct RecurringFaults {
       incident.basis != .restarted,
       outage.line != nil || incident.basis != .unknown || outage.isOfWaiting
     else { return nil }
-    let isUnreachable = outage.line?.failureClass?.isAboutPeer == true || period.absentNode != nil
+    // The root's own error about a peer shows that the root itself did respond.
+    let isMissed =
+      outage.line?.failureClass?.isAboutPeer == true
+      && (outage.line?.service != incident.root || incident.root == outage.front)
+    let isUnreachable = isMissed || period.absentNode != nil
     let error = outage.line?.evidence.text ?? outage.route ?? ""
     let constantWords = error.split(separator: " ").filter { word in
       !word.contains(where: \.isNumber)

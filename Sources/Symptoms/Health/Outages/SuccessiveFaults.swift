@@ -74,6 +74,21 @@ struct SuccessiveFaults {
       return true
     }
     return Set(episode.map(\.isGatewayError)).isDisjoint(with: other.map(\.isGatewayError))
+      || hasFailures(episode, missingIn: other)
+  }
+
+  /// Whether a route, or a gateway, failed so often in one episode that the same fault would show it in another.
+  private func hasFailures(_ episode: [FailedWork], missingIn other: [FailedWork]) -> Bool {
+    guard let seconds = episode.span?.seconds, let otherSeconds = other.span?.seconds else {
+      return false
+    }
+    func isMissing(_ isOfKind: (FailedWork) -> Bool) -> Bool {
+      let expected = Double(episode.filter(isOfKind).total) * min(1, otherSeconds / max(1, seconds))
+      return expected >= Double(HealthPolicy.longSeries)
+        && other.filter(isOfKind).total < HealthPolicy.minRepeats
+    }
+    return isMissing(\.isGatewayError)
+      || episode.routes.contains { route in isMissing { share in share.route == route } }
   }
 
   private func wasDiagnosed(_ work: [FailedWork]) -> Bool {
@@ -91,10 +106,21 @@ struct SuccessiveFaults {
       later.successes - earlier.successes >= HealthPolicy.minRepeats,
       let middle = earlier.time?.adding(seconds: Int64(seconds / 2))
     else { return false }
-    return !isAmidError(middle)
+    return !isAmidError(middle) && !continuesPartialFailure(later)
       && !runs.contains { run in
         run.first.record <= earlier.record && later.record <= run.last.record
       }
+  }
+
+  /// Whether a failure is one more of a route that fails by turns, and so often succeeds a few times.
+  private func continuesPartialFailure(_ failure: Occurrence) -> Bool {
+    front.activity.routes.contains { route in
+      let runs = route.failures.kept
+      guard let index = runs.firstIndex(where: { run in run.first.record == failure.record }) else {
+        return false
+      }
+      return PartialFailure.lastFault(among: runs[...index]).count > OutagePolicy.minFlaps
+    }
   }
 
   private func dividedByError(_ stretch: [FailedWork]) -> [[FailedWork]] {

@@ -168,6 +168,19 @@ extension OutageOnset {
     }
   }
 
+  /// The server that a proxy cannot reach, while another service fails on a server that it does not name.
+  var serverMissedByProxyAndClient: String? {
+    guard let server = namedPeer(by: \.service.isProxy), !outage.services.contains(server) else {
+      return nil
+    }
+    let isMissed = lines.contains { line in
+      let needed = line.service.dependencies
+      return !line.service.isProxy && line.name != server && line.symptom.isAboutPeer
+        && line.symptom.isSeries && (needed.isEmpty || needed.contains(server))
+    }
+    return isMissed ? server : nil
+  }
+
   var innermostWaiting: String? {
     guard outage.isOfWaiting else { return nil }
     // Where connections are unknown, a server's work is a part of its caller's, and so is shorter.

@@ -40,6 +40,8 @@ enum RootTable {
     .period(.failedRequests) { $0.failingUpstream },
     // PostgreSQL begins to log `No space left on device`.
     .period(.logged) { $0.deepestOwnError?.name },
+    // The application times out without saying where, and the proxy misses one of its servers too.
+    .period(.named) { $0.serverMissedByProxyAndClient },
     // The application was deployed, failed, and was deployed again; its log went with it.
     .period(.restarted) { $0.outage.restarted.first(where: $0.isBehindFront) },
     // The application answers 500 without a word, and the proxy passes that on.

@@ -206,7 +206,7 @@ struct IncidentKindTests {
   @Test(arguments: [
     ("nights-weaviate/weaviate-2", "FAULTY  weaviate is slow", "collection Article"),
     ("nights-2/cron-1", "FAULTY  backup is stalled", "another run holds"),
-    ("nights/links-2", "RECOVERED", "is DOWN, reason: Layer4"),
+    ("nights/links-2", "RECOVERED", "app1 was recreated at 03:41:14"),
     ("nights-2/caddy-2", "HEALTHY", "A short interruption"),
   ])
   func aRecordedNightIsToldByItsOwnFacts(night: String, start: String, fact: String) {

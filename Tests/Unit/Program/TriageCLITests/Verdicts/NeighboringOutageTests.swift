@@ -38,6 +38,47 @@ struct NeighboringOutageTests {
     #expect(try ToldIncidents(log.report("--json")).recovered.map(\.failedRequests) == counts)
   }
 
+  @Test(arguments: [(false, [40, 20]), (true, [80])])
+  func aPauseDividesSilentFailuresOnlyIfTheirRoutesDiffer(areSame: Bool, counts: [Int]) throws {
+    let log = traffic { route, second in
+      let isLater = (130..<150).contains(second) && (areSame || route == "/cart")
+      return (100..<120).contains(second) || isLater ? 500 : 200
+    }
+    let told = try ToldIncidents(log.report("--json")).recovered
+    #expect(told.map(\.failedRequests).reversed() == counts)
+  }
+
+  @Test(arguments: [(true, 0), (false, 1)])
+  func aRouteThatKeepsFailingKeepsOnlyItsOwnOutageOpen(hasEnded: Bool, open: Int) throws {
+    var log = traffic(until: 400) { route, second in
+      route == "/cart" && second >= 100 && (second < 130 || !hasEnded) ? 500 : 200
+    }
+    for second in stride(from: 105, to: 400, by: 40) {
+      log.request("/export", at: second, status: 500)
+      log.request("/export", at: second + 20, status: 200)
+    }
+    let told = try ToldIncidents(log.report("--json"))
+    #expect(told.recovered.count { past in past.failedRequests ?? 0 >= 30 } == 1 - open)
+  }
+
+  @Test func threeOutagesInARowAreNotCountedAsOneThatComesAndGoes() throws {
+    let log = traffic(until: 210) { route, second in
+      route == "/cart" && second >= 100 && (second - 100) % 45 < 20 ? 500 : 200
+    }
+    let report = try log.report("--width", "200")
+    #expect(report.hasPrefix("FAULTY") && !report.contains("60 failed requests"), "\(report)")
+  }
+
+  @Test(arguments: [(3, 14), (1, 30)])
+  func aFewSuccessesEndOnlyAFaultThatFailedEveryRequest(step: Int, count: Int) throws {
+    let (fault, later) = (stride(from: 102, through: 131, by: step), 137..<141)
+    var log = traffic { route, second in
+      route == "/cart" && (fault.contains(second) || later.contains(second)) ? 500 : 200
+    }
+    for second in fault { log.add("api-1", at: second, Self.noStock) }
+    #expect(try ToldIncidents(log.report("--json")).recovered.map(\.failedRequests) == [count])
+  }
+
   @Test(arguments: [(130, false), (120, true)])
   func onlyTheStartAtItsEndHasEndedAFault(start: Int, isEnding: Bool) throws {
     let (first, second) = (60..<120, 131..<160)
