@@ -342,7 +342,8 @@ let package = Package(
       ["Analysis", "Diagnosis", "Findings", "JSON", "Redaction", "Rendering", "ReportModel"],
       exclude: ["Goldens", "Secrets"]),
     tests(
-      "Weaviate/WeaviateTests", ["Findings", "JSON", "Weaviate", "WeaviateAdmin", "WeaviateCopy"]),
+      "Weaviate/WeaviateTests",
+      ["Findings", "JSON", "StackModel", "Weaviate", "WeaviateAdmin", "WeaviateCopy"]),
     tests("Engine/LiveTests", ["Docker", "Findings", "Live", "LogStream"]),
     tests(
       "Engine/FixTests",

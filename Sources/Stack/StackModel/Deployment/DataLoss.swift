@@ -6,6 +6,7 @@ package import Findings
 /// The data that a service would lose with a new container, as far as the evidence shows it.
 ///
 /// It is computed once for each service. Risks, obstacles and backup steps all read this value.
+/// `DataPlace` decides what happens to the files of one folder.
 package struct DataLoss: Sendable {
   /// A data folder in the container's writable layer, which a finding reports.
   package struct Folder: Sendable {

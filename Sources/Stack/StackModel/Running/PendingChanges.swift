@@ -29,8 +29,8 @@ package struct PendingChanges: Sendable {
   package var changes: [Change] = []
   /// A warning if the new container would run an older image on the data of the present one.
   package private(set) var downgrade: String?
-  /// The data folder of a known server, if it is on a mount that a new container would not use.
-  package private(set) var dataLeftBehind: String?
+  /// The data folder of a known server, and what a new container would do to its files.
+  package private(set) var data: (place: DataPlace, fate: DataPlace.Fate)?
   private let container: ContainerInspection
 
   /// Compares a container with the project that compose would make it from.
@@ -42,9 +42,11 @@ package struct PendingChanges: Sendable {
     changes = variables(written) + image(written) + process(written)
     changes += mounts(written, project) + removedMounts(written) + ports(written)
     downgrade = written.image.flatMap { downgrade(to: $0.value) }
-    dataLeftBehind = dataLeftBehind(written, project)
-    guard dataLeftBehind == nil, let present = DataLocation(written, container)?.path,
-      container.mount(holding: present)?.type == "volume", written.dataPath != present,
+    guard let path = DataLocation(written, container)?.path else { return }
+    let present = container.place(of: path)
+    let next = project.place(after: present, of: container, written)
+    data = (present, present.fate(in: next))
+    guard data?.fate == .kept, present.storage == .volume, written.dataPath != path,
       let moved = changes.firstIndex(where: {
         $0.path == "volumes.\(written.dataMount?.target ?? "")"
       })
@@ -53,39 +55,10 @@ package struct PendingChanges: Sendable {
     changes[moved].isOfVolume = changes[moved].old != nil
   }
 
-  private func dataLeftBehind(_ written: ComposeService, _ project: ComposeProject) -> String? {
-    guard let present = DataLocation(written, container)?.path,
-      let mount = container.mount(holding: present), mount.type != "tmpfs"
-    else { return nil }
-    if let path = written.dataPath, path != present {
-      return isSameFolder(path, of: written, project, as: present, on: mount) ? nil : present
-    }
-    guard let new = written.mount(holding: present) else {
-      return mount.isAnonymous ? nil : present
-    }
-    // The volume that an image declares covers a mount of the folder above it.
-    guard new.target.split(separator: "/") == mount.destination.split(separator: "/") else {
-      return mount.isAnonymous ? nil : present
-    }
-    let source = project.volumes.first { $0.name == new.source }?.givenName ?? new.source
-    return new.kind != .tmpfs && mount.fits(new.kind, source) ? nil : present
-  }
-
-  /// Whether a new data path is the same folder of the same volume or host folder.
-  private func isSameFolder(
-    _ path: String, of written: ComposeService, _ project: ComposeProject, as present: String,
-    on mount: ContainerMount
-  ) -> Bool {
-    func below(_ target: String, _ path: String) -> ArraySlice<Substring> {
-      path.split(separator: "/").dropFirst(target.split(separator: "/").count)
-    }
-    let hasSubpath = written.node["volumes"]?.items.contains { $0["volume"]?["subpath"] != nil }
-    guard let new = written.mount(holding: path), [.volume, .bind].contains(new.kind),
-      let name = new.source, hasSubpath != true
-    else { return false }
-    let source = project.volumes.first { $0.name == name }?.givenName ?? name
-    return mount.fits(new.kind, source)
-      && below(new.target, path) == below(mount.destination, present)
+  /// The data folder, if it has files on a mount that a new container would start without.
+  package var dataLeftBehind: String? {
+    let isInMemory = data?.fate == .deletedAtStop && container.state.isRunning
+    return data?.fate == .leftBehind || isInMemory ? data?.place.path : nil
   }
 
   private func image(_ written: ComposeService) -> [Change] {
@@ -198,19 +171,5 @@ extension PublishedPort {
   fileprivate var mapping: String {
     (["", "0.0.0.0"].contains(hostAddress) ? "" : hostAddress + ":")
       + "\(hostPort == "0" ? "" : hostPort):\(containerPort)"
-  }
-}
-
-extension ContainerMount {
-  /// Whether it can be a written mount; the volume `data` becomes `stack_data`.
-  fileprivate func fits(_ kind: VolumeMount.Kind, _ written: String?) -> Bool {
-    guard let written else { return type == "volume" }
-    switch kind {
-    case .volume: return type == "volume" && ("_" + identity).hasSuffix("_" + written)
-    // Without its label, Docker Desktop gives only a hash of a source in WSL.
-    case .bind where source.contains("/docker-desktop-bind-mounts/"): return true
-    case .bind: return type == "bind" && identity.hasSuffix(written.drop { $0 == "." || $0 == "~" })
-    case .tmpfs, .npipe, .cluster, .image, .anonymous: return true
-    }
   }
 }

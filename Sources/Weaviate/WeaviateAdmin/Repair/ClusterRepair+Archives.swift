@@ -1,5 +1,6 @@
 import Basics
 import JSON
+import StackModel
 import Weaviate
 
 /// A folder of a node, for the code that takes snapshots.
@@ -50,7 +51,7 @@ extension ClusterRepair {
       }
       // Otherwise the move would stop at its last step, with the node down.
       if isComposed { try requireNothingBesideData(of: container, for: node) }
-      let keepsStorage: Bool = container.storage.isKept(for: node, in: config)
+      let keepsStorage: Bool = keepsDataMount(of: container, for: node)
       // `load` would take the older copy there for this one.
       if !keepsStorage, container.hasProcess, try isInMemory(node, container: container.inspection),
         try isComposed && unpackTime(on: node) != nil
@@ -58,7 +59,7 @@ extension ClusterRepair {
         throw refusal(ofTmpfsOn: [node])
       }
       // The compose file may name the new path already.
-      node = node.withDataPath(container.storage.path)
+      node = node.withDataPath(container.dataPlace.path)
       // Where the compose file names another volume by now, the marker is from an earlier move.
       let isMoved: Bool = try keepsStorage || !isComposed || journal().isMoving(node.service)
       if isMoved, (try? exec(node, ["ls", "\(node.dataPath)/.loaded"])) != nil {
@@ -178,7 +179,7 @@ extension ClusterRepair {
     if state == ["loaded"] { return host.log("\(node.service) has its saved data already") }
     // Somebody may have started the node on half of its files.
     let isInUse: Bool =
-      try container(of: node).map { $0.isRunning && $0.storage.isKept(for: node, in: config) }
+      try container(of: node).map { $0.isRunning && keepsDataMount(of: $0, for: node) }
       ?? false
     guard state.isEmpty || state == ["loading"] && !isInUse else {
       if file == archive(of: node), try isStillOnItsVolume(node) {

@@ -1,5 +1,6 @@
 import Basics
 import JSON
+import StackModel
 import Weaviate
 
 /// The existing container of a node, with the settings that it was made with.
@@ -7,7 +8,7 @@ struct NodeContainer {
   let id: String
   /// The node as this container runs it; the compose file may say otherwise by now.
   let node: RepairNode
-  let storage: DataStorage
+  let dataPlace: DataPlace
   let inspection: JSONValue
 
   init?(of written: RepairNode, _ inspection: JSONValue?) {
@@ -16,13 +17,19 @@ struct NodeContainer {
     let own = RepairNode(container: written.service, inspection: inspection)
     (node.environment, node.workingDirectory) = (own.environment, own.workingDirectory)
     (self.id, self.node, self.inspection) = (id, node, inspection)
-    storage = DataStorage(container: inspection)
+    dataPlace = DataPlace(container: inspection)
   }
 
   /// Whether it runs, or the engine is about to start it again.
   var isRunning: Bool { inspection["State"]?["Running"]?.bool == true }
   var hasProcess: Bool { isRunning && inspection["State"]?["Restarting"]?.bool != true }
   var startTime: String? { inspection["State"]?["StartedAt"]?.string }
+
+  /// Where it has a tmpfs of its own.
+  var tmpfsPaths: [String] {
+    DataPlace.mounts(of: inspection).filter { mount in mount.storage == .tmpfs }.map(\.target)
+      .sorted()
+  }
 }
 
 /// Looking into a container for what Weaviate has stored there.
@@ -42,14 +49,14 @@ extension ClusterRepair {
   func filesInLayer(of container: NodeContainer) throws -> StoredFiles {
     let changes: [String] = try docker(["diff", container.id]).lines
     return StoredFiles(
-      paths: StoredFiles.paths(inChanges: changes), dataPath: container.storage.path)
+      paths: StoredFiles.paths(inChanges: changes), dataPath: container.dataPlace.path)
   }
 
   /// The files on the tmpfs mounts of a container, and in some folders that may be on one.
   func filesInMemory(of container: NodeContainer, also folders: [String] = []) throws -> StoredFiles
   {
     let backups: [String] = container.node.backupPath.map { [$0] } ?? []
-    let candidates: [String] = (container.storage.tmpfsPaths + backups + folders).distinct()
+    let candidates: [String] = (container.tmpfsPaths + backups + folders).distinct()
     var paths: [String] = []
     if container.hasProcess, !candidates.isEmpty {
       let script = """
@@ -63,7 +70,7 @@ extension ClusterRepair {
         guard try hasEnded(container) else { throw error }
       }
     }
-    return StoredFiles(paths: paths, dataPath: container.storage.path)
+    return StoredFiles(paths: paths, dataPath: container.dataPlace.path)
   }
 
   /// A condition for `sh`: whether the path `$f` is on a tmpfs.
@@ -81,7 +88,7 @@ extension ClusterRepair {
       "run", "--rm", "--pull", "never", "--network", "none", "--volumes-from", container.id,
       "--entrypoint", "sh", container.inspection["Image"]?.string ?? container.node.image,
     ]
-    let path: String = container.storage.path
+    let path: String = container.dataPlace.path
     let listing: String = try docker(start + Self.shell(StoredFiles.listing, in: "/", [path]))
     return StoredFiles(paths: listing.lines, dataPath: path)
   }
@@ -98,7 +105,7 @@ extension ClusterRepair {
   func holdings(in files: StoredFiles, _ place: FilePlace, of container: NodeContainer) throws
     -> [String]
   {
-    let path: String = container.storage.path
+    let path: String = container.dataPlace.path
     let backups: [String] = files.backups.keys.filter { $0.isWithin(path) }
     let folder = files.folders.first { $0.path == path } ?? StoredFiles.DataFolder(path: path)
     let listed: [String]? = try listedHoldings(of: container)

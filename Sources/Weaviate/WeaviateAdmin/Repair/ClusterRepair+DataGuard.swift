@@ -1,6 +1,7 @@
 import Basics
 import Findings
 import JSON
+import StackModel
 import Synchronization
 import Weaviate
 
@@ -37,7 +38,7 @@ extension ClusterRepair {
 
   /// Restarts an archived node on a tmpfs volume, which keeps its data while any container uses it.
   func restartHoldingVolume(ofArchived node: RepairNode) throws {
-    if try inspection(of: node).map(DataStorage.init)?.kind == .tmpfs {
+    if try inspection(of: node).map(DataPlace.init(container:))?.storage == .tmpfs {
       throw refusal(ofTmpfsOn: [node])
     }
     try withPlaceholders(for: [node], seconds: 600) { _ in
@@ -69,18 +70,18 @@ extension ClusterRepair {
   }
 
   func isInMemory(_ node: RepairNode, container: JSONValue?) throws -> Bool {
-    guard let storage = container.map(DataStorage.init) else {
+    guard let place = container.map(DataPlace.init(container:)) else {
       return try disk(of: node).isInMemory
     }
     let isRunning: Bool = container?["State"]?["Running"]?.bool == true
-    switch storage.kind {
+    switch place.storage {
     // `/dev/shm` is no mount to the engine, and a link can lead there.
     case .containerLayer:
-      let usage: String? = isRunning ? try? exec(node, ["df", "-Pk", storage.path]) : nil
+      let usage: String? = isRunning ? try? exec(node, ["df", "-Pk", place.path]) : nil
       return usage.flatMap(DiskUse.init)?.isInMemory == true
     case .tmpfs: return true
     case .volume, .hostFolder:
-      return try disk(of: isRunning ? node.withDataPath(storage.path) : node).isInMemory
+      return try disk(of: isRunning ? node.withDataPath(place.path) : node).isInMemory
     }
   }
 
@@ -88,24 +89,35 @@ extension ClusterRepair {
 
   private func requireReplaceable(_ node: RepairNode) throws {
     guard let container = try container(of: node) else { return }
-    let storage: DataStorage = container.storage
     let layer: StoredFiles = try requireNothingBesideData(of: container, for: node)
-    if container.isRunning, try isInMemory(node, container: container.inspection) {
-      let files: StoredFiles = try filesInMemory(of: container, also: [storage.path])
-      guard container.hasProcess, try !holdings(in: files, .memory, of: container).isEmpty else {
-        return
-      }
-      guard try !storage.isKept(for: node, in: config) && hasCurrentArchive(node, of: container),
-        try checksums(inRunning: node, at: storage.path) == Set(script(Self.checksums, on: node))
-      else { throw refusal(ofTmpfsOn: [node]) }
+    let isSeenInMemory: Bool =
+      try container.isRunning && isInMemory(node, container: container.inspection)
+    let next = DataPlace(of: node, in: config)
+    switch container.dataPlace.fate(in: next, isSeenInMemory: isSeenInMemory) {
+    case .kept: return
+    // Otherwise the stop has emptied it already.
+    case .deletedAtStop:
+      if container.isRunning { try requireCopyOfMemory(in: container, for: node) }
+    case .deletedWithContainer: try requireCopy(of: layer, in: container, for: node)
+    case .leftBehind: try requireNothingLeftBehind(by: container, for: node)
+    }
+  }
+
+  /// Whether a new container of a node would keep its data in the same folder of the same mount.
+  func keepsDataMount(of container: NodeContainer, for node: RepairNode) -> Bool {
+    container.dataPlace.isSameFolder(as: DataPlace(of: node, in: config))
+  }
+
+  /// Fails unless the tmpfs of a running container has no data, or the new container gets a copy.
+  private func requireCopyOfMemory(in container: NodeContainer, for node: RepairNode) throws {
+    let path: String = container.dataPlace.path
+    let files: StoredFiles = try filesInMemory(of: container, also: [path])
+    guard container.hasProcess, try !holdings(in: files, .memory, of: container).isEmpty else {
       return
     }
-    switch storage.kind {
-    // The stop has emptied it already.
-    case .tmpfs: return
-    case .containerLayer: try requireCopy(of: layer, in: container, for: node)
-    case .volume, .hostFolder: try requireMount(of: container, for: node)
-    }
+    guard try !keepsDataMount(of: container, for: node) && hasCurrentArchive(node, of: container),
+      try checksums(inRunning: node, at: path) == Set(script(Self.checksums, on: node))
+    else { throw refusal(ofTmpfsOn: [node]) }
   }
 
   /// Fails if a new container would lack backups or data that lie outside the data path.
@@ -125,11 +137,11 @@ extension ClusterRepair {
   private func requireNothingBesideData(
     in files: StoredFiles, _ place: FilePlace, of container: NodeContainer, for node: RepairNode
   ) throws {
-    let dataPath: String = container.storage.path
+    let dataPath: String = container.dataPlace.path
     // Backups inside a data path that is in this place move with the data.
     let hasDataPath: Bool =
       place == .disk
-      ? container.storage.kind == .containerLayer
+      ? container.dataPlace.storage == .containerLayer
       : try !files.backups.isEmpty && isInMemory(node, container: container.inspection)
     let backups = files.backups.filter { !hasDataPath || !$0.key.isWithin(dataPath) }
     let missing: [String] = try missingInNewContainer(backups.values.sorted(), of: node)
@@ -155,10 +167,10 @@ extension ClusterRepair {
   ///
   /// Without a compose project the new settings are unknown, so they are taken to keep the mounts.
   func requireDataOnMount(of container: NodeContainer, layer: StoredFiles) throws {
-    let path: String = container.storage.path
+    let path: String = container.dataPlace.path
     let isOnTmpfs: Bool =
       try container.hasProcess && isInMemory(container.node, container: container.inspection)
-    guard isOnTmpfs || container.storage.kind == .containerLayer else { return }
+    guard isOnTmpfs || container.dataPlace.storage == .containerLayer else { return }
     let place: FilePlace = isOnTmpfs ? .memory : .disk
     let files: StoredFiles = isOnTmpfs ? try filesInMemory(of: container, also: [path]) : layer
     let held: [String] = try holdings(in: files, place, of: container)
@@ -215,7 +227,7 @@ extension ClusterRepair {
       + held.joined(separator: " and ")
     if outdatedCopy.isEmpty, try !shardsInNewContainer(of: node).isEmpty {
       let copy: [String] = [
-        "docker", "cp", "\(container.id.prefix(12)):\(container.storage.path)",
+        "docker", "cp", "\(container.id.prefix(12)):\(container.dataPlace.path)",
         "\(node.service)-from-container",
       ]
       throw refusal(
@@ -232,11 +244,9 @@ extension ClusterRepair {
   }
 
   /// Fails if the compose file leads a node away from what it holds, to a place without objects.
-  private func requireMount(of container: NodeContainer, for node: RepairNode) throws {
-    let storage: DataStorage = container.storage
-    guard !storage.isKept(for: node, in: config) else { return }
+  private func requireNothingLeftBehind(by container: NodeContainer, for node: RepairNode) throws {
     // Two nodes on one volume are repaired by giving one of them a new volume.
-    let staysInUse: Bool = nodes.contains { other in storage.isKept(for: other, in: config) }
+    let staysInUse: Bool = nodes.contains { other in keepsDataMount(of: container, for: other) }
     guard !staysInUse, try shardsInNewContainer(of: node).isEmpty else { return }
     let held: [String] = try holdings(in: filesOnMount(of: container), .disk, of: container)
     guard try !held.isEmpty && (container.isRunning || !hasCurrentArchive(node, of: container))

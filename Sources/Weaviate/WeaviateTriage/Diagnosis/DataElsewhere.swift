@@ -24,7 +24,7 @@ package enum DataElsewhere {
   /// Whether no mount of a node can have what it stored before its last start.
   static func isOnNoMount(_ node: ContainerInspection) -> Bool {
     guard let path = node.weaviateDataPath, !node.isOneOff else { return false }
-    return !node.storage(of: path).outlivesContainer && candidates(in: node).isEmpty
+    return !node.place(of: path).storage.outlivesContainer && candidates(in: node).isEmpty
   }
 
   /// The record of the candidates that have the sign; nil without any.

@@ -190,7 +190,7 @@ struct NodeContainers {
   /// Every node has its data on a volume or in a folder of the host, so warnings about a tmpfs do not apply.
   private var dataOnDisk: Finding? {
     let isMounted = containers.allSatisfy { container in
-      container.weaviateDataPath.map(container.storage(of:))?.outlivesContainer == true
+      container.weaviateDataPath.map(container.place(of:))?.storage.outlivesContainer == true
     }
     // Only the compose file says whether a named volume is a tmpfs.
     guard !containers.isEmpty, isMounted, !layout.members.isEmpty,

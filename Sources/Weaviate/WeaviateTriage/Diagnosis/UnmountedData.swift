@@ -42,7 +42,7 @@ struct UnmountedData {
       guard found.finding(Self.findingID, about: .service(container.service)) != nil else {
         return false
       }
-      return container.weaviateDataPath.map(container.storage(of:))?.outlivesContainer != true
+      return container.weaviateDataPath.map(container.place(of:))?.storage.outlivesContainer != true
     }
     func mayHoldData(_ container: ContainerInspection) -> Bool {
       if let schema = cluster.view(ofService: container.service)?.localSchema {
@@ -66,13 +66,13 @@ struct UnmountedData {
   private static func leavesData(
     _ container: ContainerInspection, among all: [ContainerInspection], in project: ComposeProject
   ) -> Bool {
-    guard let path = PendingChanges(of: container, in: project).dataLeftBehind,
-      path == container.weaviateDataPath, let mount = container.mount(holding: path)
+    guard let (place, fate) = PendingChanges(of: container, in: project).data, fate == .leftBehind,
+      place.path == container.weaviateDataPath
     else { return false }
     // Two nodes on one volume are repaired by giving one of them a new volume.
     return !all.contains { other in
-      other.id != container.id && other.isWeaviate && other.weaviateDataPath == path
-        && other.mount(holding: path)?.identity == mount.identity
+      other.id != container.id && other.isWeaviate && other.weaviateDataPath == place.path
+        && place.isSameFolder(as: other.place(of: place.path))
     }
   }
 
@@ -88,12 +88,10 @@ struct UnmountedData {
   }
 
   private static func nodesOnTmpfsVolumes(in project: ComposeProject) -> [String] {
-    let volumes: [String] = project.volumes.filter { $0.driverOptions["type"] == "tmpfs" }.map(
-      \.name)
-    let nodes: [WeaviateNode] = project.services.compactMap(WeaviateNode.init).filter { node in
-      volumes.contains(node.service.mount(holding: node.dataPath)?.source ?? "")
+    let nodes: [ComposeService] = project.services.filter { service in
+      WeaviateNode(service) != nil && !project.memoryVolumes(of: service).isEmpty
     }
-    return nodes.map(\.service.name)
+    return nodes.map(\.name)
   }
 
   /// Gives each node a volume to move to, and drops the advice to deploy a longer `stop_grace_period`.

@@ -49,12 +49,12 @@ struct DataLossTests {
 
   @Test(
     arguments: [
-      ("/srv/db/a", .persistent), ("/srv/db/run/a", .tmpfs), ("/srv/a", .tmpfs),
+      ("/srv/db/a", .volume), ("/srv/db/run/a", .tmpfs), ("/srv/a", .tmpfs),
       ("/srv2", .containerLayer),
-    ] as [(String, ContainerInspection.Storage)])
-  func theInnermostMountDecidesTheStorage(path: String, storage: ContainerInspection.Storage) {
+    ] as [(String, DataPlace.Storage)])
+  func theInnermostMountDecidesTheStorage(path: String, storage: DataPlace.Storage) {
     var container = Self.container(volume: "shop_data", at: "/srv/db")
     container.tmpfsPaths = ["/srv", "/srv/db/run"]
-    #expect(container.storage(of: path) == storage)
+    #expect(container.place(of: path).storage == storage)
   }
 }

@@ -1,4 +1,5 @@
 import JSON
+import StackModel
 import Testing
 import Weaviate
 
@@ -55,7 +56,8 @@ struct RepairInventoryTests {
     let mount = #"{"type":"volume","source":"\#(volume)","target":"\#(target)"}"#
     let config = json(#"{"services":{"n1":{"volumes":[\#(mount)]}}}"#)
     let node = RepairNode(service: "n1", config: .null).withDataPath(path)
-    #expect(DataStorage(container: container).isKept(for: node, in: config) == isKept)
+    let fate = DataPlace(container: container).fate(in: DataPlace(of: node, in: config))
+    #expect(fate == (isKept ? .kept : .leftBehind))
   }
 
   @Test func aJournalIsReadAsItWasWritten() {
