@@ -47,14 +47,6 @@ package struct Workspace: Codable, Equatable, Sendable {
     }
   }
 
-  /// The one line of a service's sources that has some words of an error without a stack trace.
-  package struct Message: Codable, Equatable, Sendable {
-    package var words: String
-    package var file: String
-    package var line: Int
-    package var text: String
-  }
-
   package struct Service: Codable, Equatable, Sendable {
     /// The files that were saved last or that its log names, the newest first.
     package var files: [File] = []
@@ -82,8 +74,6 @@ package struct Workspace: Codable, Equatable, Sendable {
     /// For a build or a failed import: the manifests, and a file of each own module that it misses.
     package var manifests: [Manifest]?
     package var modules: [String]?
-    /// The source lines that have the words of an error, in a bundle without `excerpts`.
-    package var messages: [Message]?
     /// What its failed container has at the path that its error is about, a sentence each.
     package var containerPaths: [String]?
     /// The build that fits a saved log, where no compose file names it.
@@ -174,6 +164,7 @@ package struct Workspace: Codable, Equatable, Sendable {
       file.schema == Self.schemaPrefix + "1"
     else { return nil }
     self = file
+    convertMessages(in: bytes)
   }
 
   /// Whether a text begins like this file.

@@ -59,7 +59,7 @@ struct BriefedProject {
       return isSource && folder?.isReadable(file.path) != false
     }
     let whole = Set(own.map(\.path).filter { path in policy.refusal(ofFile: path) == nil })
-    let excerpts = (evidence.workspace?.quotedLines ?? [:]).filter { path, _ in
+    let excerpts = (evidence.workspace?.excerpts ?? [:]).filter { path, _ in
       !whole.contains(path)
     }
     keptLines = excerpts.mapValues { lines in Set(lines.map(\.number)) }
@@ -129,18 +129,6 @@ struct BriefedProject {
     return below.map { rest in
       rest.firstIndex(of: "/").map { slash in String(rest[...slash]) } ?? rest
     }.distinct()
-  }
-}
-
-extension Workspace {
-  /// The source lines that a bundle has, by file.
-  fileprivate var quotedLines: [String: [Briefing.Line]] {
-    var lines: [String: [Briefing.Line]] = [:]
-    for message in services.values.flatMap({ service in service.messages ?? [] }) {
-      lines[message.file, default: []].append(
-        Briefing.Line(number: message.line, text: message.text))
-    }
-    return lines.merging(excerpts ?? [:], uniquingKeysWith: +)
   }
 }
 

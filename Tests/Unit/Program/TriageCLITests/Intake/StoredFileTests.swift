@@ -69,6 +69,24 @@ struct StoredFileTests {
     #expect(outcome.output.contains("postgres/auth-failed"))
   }
 
+  @Test func theMessagesOfAStoredWorkspaceBecomeExcerpts() throws {
+    var workspace = Workspace(folder: "/shop")
+    workspace.services["api"] = Workspace.Service()
+    workspace.excerpts = ["app.py": [Briefing.Line(number: 9, text: "pay()")]]
+    let message = #""messages": [{"words": "no till", "file": "app.py", "line": 4, "text": "x"}],"#
+    let stored = String(decoding: workspace.json, as: UTF8.self)
+      .replacing(#""lacksImage""#, with: message + #""lacksImage""#)
+    let loaded = try #require(Workspace(json: Array(stored.utf8)))
+    #expect(loaded.excerpts?["app.py"]?.map(\.number) == [4, 9])
+    #expect(Workspace(json: loaded.json) == loaded)
+  }
+
+  @Test func aServiceThatIsNamedMessagesGivesNoExcerpts() {
+    var workspace = Workspace(folder: "/shop")
+    workspace.services["messages"] = Workspace.Service()
+    #expect(Workspace(json: workspace.json) == workspace)
+  }
+
   @Test func ownPatternsAreValid() {
     let outcome = PatternsCheckCommand.run(
       arguments: [Self.path("patterns")])
