@@ -23,7 +23,9 @@ package struct HarmlessShapes: Sendable {
 
   /// A hash in which numbers and long hexadecimal ids count only by their length.
   ///
-  /// A word of one repeated digit counts as it is: `token=00000000` passes for a mask.
+  /// A word of one repeated digit counts as it is: `token=00000000` passes for a mask. The shape
+  /// by which rules are searched cannot serve here, since it makes all digits equal: masks would
+  /// teach it to pass a real token, and order numbers a card number.
   package static func shape(of text: UnsafeRawBufferPointer) -> UInt64 {
     let minIDLength = 12
     // Only its digits tell a card number from an order number.

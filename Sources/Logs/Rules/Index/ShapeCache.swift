@@ -18,7 +18,11 @@ struct ShapeCache: Sendable {
   private var count = 0
   private(set) var hits: [LiteralScanner.Hit] = []
 
-  /// Long real logs have a few hundred shapes that repeat.
+  /// More would save little, since most searches are for a shape that is new.
+  ///
+  /// Public servers log many paths and addresses: 20 MB of an access log had 25,000 shapes, and of
+  /// an error log 49,000. With this limit 21 % and 72 % of their lines are searched, and without any
+  /// 17 % and 61 %.
   static let usualMaxShapes: Int = 4096
   private static let minSlots = 32
   private static let hitsPerShape = 16
