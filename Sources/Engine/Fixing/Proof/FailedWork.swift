@@ -5,7 +5,7 @@ import Findings
 import Health
 import Redaction
 
-/// The first half of a proof: all the work that failed before a change, and has to recover after it.
+/// The requests and jobs that failed before a repair, and must succeed after it.
 struct FailedWork: Codable {
   private typealias Item = FailedItem
 
@@ -249,7 +249,7 @@ struct FailedWork: Codable {
     return ["\(worker) has logged no activity since it started."]
   }
 
-  /// The errors that a worker logs in place of the repaired one, whose further lines are no work.
+  /// The new errors that a worker logs after the repair; their further lines do not count as successes.
   private func newErrors(in now: FixDiagnosis, since change: Timestamp) -> [Item] {
     let tasks = failed.filter { item in item.error != nil }
     return silentWorkers.union(tasks.map(\.service)).flatMap { service -> [Item] in

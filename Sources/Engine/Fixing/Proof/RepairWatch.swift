@@ -4,7 +4,7 @@ import Docker
 import Findings
 import Remedies
 
-/// Applies a proof to one look after the other, until the result of an attempt is known.
+/// Re-runs the diagnosis until the repair passes or fails.
 struct RepairWatch {
   private let remedy: Remedy
   private let proof: RepairProof

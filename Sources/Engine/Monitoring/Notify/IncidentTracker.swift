@@ -150,7 +150,7 @@ struct IncidentTracker {
     history.lastSeen = now
     if service.isChanging { history.lastChange = now }
     if history.containers != service.containers {
-      // New containers are not judged by the habits of the old ones.
+      // Reset the failure history after the containers were recreated.
       (history.containers, history.outbreaks) = (service.containers, [])
       (history.longestPause, history.wellSince) = (0, nil)
     }
@@ -191,7 +191,7 @@ struct IncidentTracker {
       let isSteady = now - since >= steadyTime || failing >= 2 * settleTime
       return (hasSettled || isRecurring) && isSteady ? trouble : nil
     }
-    // Whoever stops a service that was reported is at work on it.
+    // Do not notify again when a failing service is stopped.
     let isNew = !causes.contains(trouble.cause) && causes.count < Self.maxCauses && !trouble.isStop
     return isNew && hasSettled && now - since >= settleTime ? trouble : nil
   }
