@@ -114,7 +114,7 @@ struct PendingEdits: CauseSource {
     return candidate
   }
 
-  /// Whether an error leads to what the container lacks: by its class, a frame, a file's name or its words.
+  /// Whether an error leads to what the container lacks: by its class, a frame or a file's name.
   private func leadsToBuild(_ line: DecisiveLine?, _ failureClass: FailureClass?) -> Bool {
     // Any file of a build may bring a missing module, program or file.
     if let failureClass, failureClass != .programBug { return true }
@@ -126,10 +126,7 @@ struct PendingEdits: CauseSource {
     let ofFrames = (known?.sources ?? []).filter { source in
       frames.contains { frame in frame.path == source.path }
     }
-    let ofWords = (known?.messages ?? []).filter { message in
-      line.evidence.text.contains(message.words)
-    }
-    let reached = ofFrames.map(\.file.path) + ofWords.map(\.file)
+    let reached = ofFrames.map(\.file.path)
     let named = Self.words(line.evidence.text)
     return newerSources.contains { path in
       reached.contains(path) || named.contains(path.lastPathPart ?? path)
