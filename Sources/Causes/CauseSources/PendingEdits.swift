@@ -220,6 +220,8 @@ struct PendingEdits: CauseSource {
     var losses = renewal.obstacles.filter { obstacle in obstacle.kind == .unsavedData }.map(
       \.warning)
     if !changes.isEmpty, let path = PendingChanges(of: container, in: project).dataLeftBehind {
+      // The other warnings are about the new path, which has no data yet.
+      if service.dataPath ?? path != path, service.dataMount == nil { losses = [] }
       losses.append(
         "A new container would start without the data that \(name) has in \(path) now. Undo that "
           + "edit, or move the data first.")

@@ -100,6 +100,12 @@ struct NodeDataReportTests {
     #expect(!text.contains(" up "), "\(text)")
   }
 
+  @Test func `A new path on no volume is not said to have the data`() throws {
+    let text = try Node(writtenPath: "/data").stack.report()
+    #expect(text.contains("without the data that db has in /store"), "\(text)")
+    #expect(!text.contains("loses the data in /data") && !text.contains(" up "), "\(text)")
+  }
+
   @Test func `Another edit is deployed by the command that guards the data`() throws {
     let text = try Node(addedSetting: "LOG_LEVEL: debug").stack.report()
     #expect(text.contains("logtriage cluster up"), "\(text)")
