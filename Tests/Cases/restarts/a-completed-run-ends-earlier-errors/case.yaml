@@ -13,3 +13,9 @@
   status: 1
 - run: logtriage ./other-work.log
   status: 1
+# A row that repeats in a banner begins no run.
+- run: logtriage ./banner.log
+  first-line:
+    begins: UNKNOWN
+- run: logtriage ./error-between-rows.log
+  status: 1
