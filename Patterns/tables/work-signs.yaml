@@ -80,7 +80,11 @@
   words:
     - [wait, waiting, awaiting, retry, retrying, retries, trying, attempt, attempting, connecting, reconnect, reconnecting, sleep,
       sleeping, backing, not, unavailable, starting, restarting, booting, stop, stopping, stopped, shutdown, shutting, exit,
-      exiting, exited, terminating, terminated, kill, killing, killed, npm, heartbeat, healthcheck, health, healthz]
+      exiting, exited, terminating, terminated, kill, killing, killed, npm, heartbeat, healthcheck, health, healthz,
+      deprecated, deprecation]
+# The advice below an error: `If it is a provider, add it to the module`.
+- is: idle
+  words: [[if], [is, are, you]]
 # Lines in which a program measures itself.
 - is: gauge
   words: [[memory, mem, heap, rss, cpu, gc, uptime, usage, metrics, stats, statistics, alive, keepalive, goroutines, idle]]

@@ -89,10 +89,18 @@ extension SymptomFacts {
       && !service.isExcerpt && secondsSince ?? 0 < HealthPolicy.longTime && !wasSurvivedBefore
     // A log alone does not show that the program has survived its last line, however long it ran.
     let endsLongLog =
-      service.isLogOnly && !service.isExcerpt && recordsSince == 0 && symptom.hasLevel
+      service.isLogOnly && !service.isExcerpt && hasOnlyWarningsSince && symptom.hasLevel
       && !isEveryday && seconds(until: stack.end) ?? 0 <= HealthPolicy.sameEvent
     let isLasting = hasStopped || symptom.persistence == .run || endsLongLog
     return isRetried || (symptom.isRoutine ? service.isExcerpt : isLasting)
+  }
+
+  /// Whether no record follows it, or only warnings, which show no work.
+  private var hasOnlyWarningsSince: Bool {
+    let warnings = service.activity.kinds.count { kind in
+      kind.role == .warning && kind.end > symptom.last.record
+    }
+    return recordsSince <= warnings
   }
 
   /// Whether neither the service nor its clients show any work since.
