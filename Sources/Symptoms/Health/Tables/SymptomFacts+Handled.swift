@@ -21,6 +21,13 @@ extension SymptomFacts {
     }
   }
 
+  /// Whether a server has only warned of a bug in its code, and has answered no request since.
+  var isWarningOfBug: Bool {
+    level == .warning && symptom.failureClass == .programBug && !symptom.isRoutine
+      && !log.successes.isEmpty && successesSince == 0 && servedSince.isEmpty
+      && !isRestartedSince && !isOld
+  }
+
   /// A value that cannot be parsed may be a client's as well as a setting.
   private func mayComeFromInput(_ error: LoggedError) -> Bool {
     guard let known = symptom.failureClass, known != .programBug else { return true }

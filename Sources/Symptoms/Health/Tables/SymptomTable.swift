@@ -179,6 +179,8 @@ enum SymptomTable {
     Row("no-work-since", .current, when: \.endsLastWork),
     // `etcdserver: alarm NOSPACE raised` at the end of the log.
     Row("error-at-end", .unconfirmed, when: \.isUnresolvedAtEnd),
+    // `WARNING search failed: 'Index' object has no attribute 'find'`, and no response since.
+    Row("warns-of-bug", .unconfirmed, when: \.isWarningOfBug),
     // One recent error of a running server: `cluster name from remote server conflicts`.
     Row("single", .minor) { facts in !facts.service.isExcerpt || !facts.mayBeFault },
     // `WeaviateGRPCUnavailableError` at the end of an excerpt, which somebody chose for a reason.

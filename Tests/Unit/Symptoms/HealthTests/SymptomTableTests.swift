@@ -293,7 +293,15 @@ struct SymptomTableTests {
     Case(
       "a warning with a known fix that keeps coming",
       server.logs(.bad("origin refused", .warning) { $0.hasAdvice = true }, every: 20, 100...200)
-        .logs(.work, every: 1, 1...205), at: 205, .unconfirmed, "known-warning-recurs")
+        .logs(.work, every: 1, 1...205), at: 205, .unconfirmed, "known-warning-recurs"),
+    Case(
+      "a warning of a bug after the last response",
+      server.logs(.success, at: [100]).logs(.bad("no attribute", .warning, .programBug), at: [130]),
+      at: 130, .unconfirmed, "warns-of-bug"),
+    Case(
+      "another warning after the last response",
+      server.logs(.success, at: [100]).logs(.bad("empty query", .warning), at: [130]), at: 130,
+      .minor, "single"),
   ]
 
   static let all: [Case] =
