@@ -1,4 +1,4 @@
-# The lines with which workers end a job.
+# The lines with which workers end a job; one without an outcome begins it.
 formats:
   # Celery (celery/app/trace.py, celery/worker/request.py), RQ (rq/worker/base.py) and Active Job (log_subscriber.rb).
   # A Celery retry is a failed attempt only if it names an exception; without one, the task is polling.
@@ -65,6 +65,10 @@ formats:
         gives: {job: mail.send, duration: none}
 
   # APScheduler 3 (apscheduler/executors/base.py)
+  - match: 'Running job "{job} (trigger: '
+    examples:
+      - line: 'INFO Running job "sync (trigger: interval[0:01:00], next run at: 2026-01-01 10:01:00 UTC)" (scheduled at 2026-01-01 10:00:00+00:00)'
+        gives: {outcome: none}
   - match: 'Job "{job} (trigger: {} executed successfully'
     outcome: done
     examples:

@@ -85,7 +85,7 @@ package struct EventReader: Sendable {
     if parts?.lacksStatus == true, case nil = event.work {
       event.isUnreadRequest = event.errorKey == nil && !event.isDebugLine
     }
-    jobErrors.apply(to: &event)
+    jobErrors.apply(to: &event, job: parts?.job)
     return event
   }
 
