@@ -32,6 +32,8 @@ package struct TextHeader {
       found = accessLogOfHost(line)
     } else if first == UInt8(ascii: "#") {
       found = SlowLogEntry.header(line)
+    } else if first == UInt8(ascii: "%") {
+      found = librdkafka(line)
     } else {
       found = nil
     }
@@ -102,6 +104,18 @@ package struct TextHeader {
     }
     header.message = min(line.count, instant.end + (header.level == nil ? 1 : 3))
     return header
+  }
+
+  /// The header of librdkafka, with a severity of syslog and a Unix time:
+  /// `%3|1795392000.123|FAIL|rdkafka#producer-1| text`.
+  private static func librdkafka(_ line: ByteText) -> TextHeader? {
+    guard line.hasPrefix("|", at: 2), let severity = SyslogSeverity.number(line[1..<2]),
+      let bar = line.firstIndex(of: UInt8(ascii: "|"), from: 3),
+      let time = InstantParser.epoch(line[3..<bar]),
+      let end = line.firstIndex(of: "| ", from: bar)
+    else { return nil }
+    return TextHeader(
+      time: time, level: SyslogSeverity.level(severity), message: end + 2, isPresent: true)
   }
 
   /// Parses the time of an access log line,
