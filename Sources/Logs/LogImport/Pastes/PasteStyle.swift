@@ -126,7 +126,7 @@ package struct PasteStyle: Equatable, Sendable {
     // The lines of containers may follow a build of any length.
     if StatusLine.areStartOfBuild(lines) { return true }
     guard let start = lines.firstIndex(where: { PasteLine.prefix($0, isExpected: true) != nil })
-    else { return StatusLine(lines[0], isExpected: false) == .progress }
+    else { return areProgress(lines) }
     let prefixes = lines[start...].map { PasteLine.prefix($0, isExpected: true) }
     let others = zip(lines[start...], prefixes).filter { $1 == nil && ComposeExit($0) == nil }
     let preamble = lines[..<start].filter { !$0.hasPrefix("Attaching to ") }
@@ -149,6 +149,13 @@ package struct PasteStyle: Equatable, Sendable {
     guard !preamble.isEmpty else { return !isNearlyAll && HardWrap(of: lines) == nil }
     // Copying often begins behind the prefix of the first line.
     return preamble.contains(where: PasteLine.isLog) ? count >= minRun && !isNearlyAll : true
+  }
+
+  /// Whether lines begin with the progress of Compose, or mostly are that, as during a long pull.
+  private static func areProgress(_ lines: [ByteText]) -> Bool {
+    let start = lines.prefix(minRun).firstIndex { StatusLine($0, isExpected: false) == .progress }
+    guard let start else { return false }
+    return start == 0 || 2 * lines.count { StatusLine($0, isExpected: true) != nil } > lines.count
   }
 
   /// The journal is a paste if compose ran as a unit, or container lines are mixed with the host's.

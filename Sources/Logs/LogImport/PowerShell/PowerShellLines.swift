@@ -8,6 +8,8 @@ struct PowerShellLines: LineRewriter {
   /// The lines that may turn out to be a header, and the number of the first.
   private var candidate: [[UInt8]] = []
   private var candidateNumber = 0
+  /// `tail` or `grep` may have removed the first line of a header at the top.
+  private var isAtTop = true
   /// The number of the blank line that closes the last header.
   private var closingNumber = 0
   /// The line that the next one may continue, with its last part.
@@ -28,7 +30,8 @@ struct PowerShellLines: LineRewriter {
 
   mutating func take(_ line: ByteText, _ number: Int, to output: RewrittenLines) {
     if number == closingNumber, line.isBlank { return }
-    let mayBeginHeader = PowerShellHeader.messageStart(in: line) != nil
+    let mayBeginHeader = isAtTop || PowerShellHeader.messageStart(in: line) != nil
+    isAtTop = false
     if mayBeginHeader || candidate.count == PowerShellHeader.maxLines
       || line.count > FormatSniffer.window
     {
@@ -39,7 +42,9 @@ struct PowerShellLines: LineRewriter {
     candidate.append(line.array)
     guard let header = PowerShellHeader(candidate) else { return }
     releaseHeld(to: output)
-    header.message.withUnsafeBytes { output.add(ByteText($0), from: candidateNumber) }
+    if !header.message.isEmpty {
+      header.message.withUnsafeBytes { output.add(ByteText($0), from: candidateNumber) }
+    }
     output.setAside(ShellRemark(line: candidateNumber, text: header.remark))
     wrap = header.wrap
     candidate = []

@@ -74,6 +74,20 @@ struct PowerShellTests {
     #expect(try Self.restored(output + lines + output) == output + Self.trace + output)
   }
 
+  @Test func aHeaderMayHaveLostItsFirstLine() throws {
+    let lines = Self.saved(position: "At line:1 char:1", width: 60, wrap: Self.wrapped)
+    #expect(try Self.restored(Array(lines.dropFirst())) == Array(Self.trace.dropFirst()))
+  }
+
+  @Test func theHeaderOfAnotherProgramStays() throws {
+    let lines = [
+      "building", "npm : no script", "At line:1 char:1", "+ npm start 2>&1", "+ ~~~~~~~~~",
+      "    + CategoryInfo          : NotSpecified: (no script:String) [], RemoteException",
+      "    + FullyQualifiedErrorId : NativeCommandError",
+    ]
+    #expect(try Self.restored(lines) == nil)
+  }
+
   @Test func anErrorOfPowerShellItselfStays() throws {
     let lines = [
       "docker : The term 'docker' is not recognized", "At line:1 char:1", "+ docker ps",
