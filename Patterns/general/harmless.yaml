@@ -6,6 +6,7 @@ rules:
       - 'TLS handshake error from {}: EOF'
       - 'TLS handshake error from {}: read: connection reset by peer'
       - 'http: Server closed'
+      - 'http2: server: error reading preface from client //./pipe/{}: file has already been closed'
       - 'the attribute `version` is obsolete, it will be ignored'
       - 'cwiki.apache.org/confluence/display/MAVEN/'
       - 're-run Maven with the -e switch'

@@ -80,3 +80,13 @@ rules:
       - 'not found in path'
       - 'loaderror'
       - 'is not registered'
+  - match: 'LaTeX Error: File `{name}.sty'' not found'
+    class: module-missing
+    title: The LaTeX package {name} is not installed
+    fix: >-
+      Install it in the image: `tlmgr install {name}`, or on Debian the package that `apt-file search {name}.sty` names.
+    examples:
+      match:
+        - "! LaTeX Error: File `siunitx.sty' not found."
+      no-match:
+        - "! LaTeX Error: File `chapter2.tex' not found."
