@@ -1,6 +1,8 @@
 package import Collecting
+import ComposeFile
 import Docker
 import Findings
+import Intake
 import Live
 import Platform
 import Synchronization
@@ -33,6 +35,9 @@ package final class PipeOrigin: Sendable {
       return $0
     }
   }
+
+  /// The zones that the project's files set; they need no proof from the engine.
+  var zones: FollowedZones? { FollowedZones(project.project(environment)) }
 
   /// Whether the pipe carries the output of `docker compose up`.
   package var isStart: Bool {

@@ -63,6 +63,7 @@ package final class PipeWatch: Sendable {
   private func run() {
     var logs = LiveLogs(knowledge.value.index)
     logs.readsAsAnalysis = true
+    logs.zones = origin?.zones
     var (gate, restarts) = (AnswerGate(), Restarts())
     var project = ProjectAnswers()
     var lines: LineAnswer?

@@ -31,6 +31,8 @@ struct LiveLogs {
   private var namesContainers = false
   /// Whether a pipe is read as `analyze` does: without times of arrival, and by the name `stdin`.
   var readsAsAnalysis = false
+  /// The zones of the services of a combined stream, where its project is known.
+  var zones: FollowedZones?
   /// Records so far.
   private(set) var records = 0
   /// A counter of records that match a signature or are unmatched errors.
@@ -204,7 +206,7 @@ struct LiveLogs {
     let log = record.container ?? (readsAsAnalysis ? "stdin" : "input")
     if services[log] == nil { services[log] = ContainerName.service(from: log) }
     note(inputLine: record.line, of: services[log] ?? log)
-    var record = record
+    var record = zones?.corrected(record, arrivingAt: .systemTime) ?? record
     if !readsAsAnalysis { record.time = record.time ?? Timestamp.systemTime.nanoseconds }
     accept(record, in: log)
   }

@@ -1,6 +1,8 @@
 package import Collecting
+import ComposeFile
 package import Diagnosis
 package import Findings
+import Intake
 package import Live
 
 /// The options of a watch.
@@ -37,6 +39,15 @@ package struct WatchOptions {
 
   /// Whether the user has left out earlier lines, and with them the faults that they had.
   var skipsPast: Bool { since != nil || tail ?? .max < Self.defaultTail }
+
+  /// The zones of the services in a piped log, by the named compose files or those of this folder.
+  func zonesOfInput(_ environment: [String: String]) -> FollowedZones? {
+    guard readsInput else { return nil }
+    var named = project
+    named.files += composeFiles
+    let choice = ProjectChoice(from: ".", options: named, environment)
+    return choice.flatMap { choice in FollowedZones(choice.project(environment)) }
+  }
 
   private static let defaultTail: Int = 20_000
 

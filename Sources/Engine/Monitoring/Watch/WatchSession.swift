@@ -103,6 +103,7 @@ package final class WatchSession {
     notifier = Notifier(options, knowledge, source: source, note: display.note)
     conclusion = TriageConclusion(knowledge)
     logs = LiveLogs(knowledge.index)
+    logs.zones = options.zonesOfInput(source.environment)
     if options.analyzesProjects { fullAnalyses = FullAnalyses(source, knowledge) }
   }
 

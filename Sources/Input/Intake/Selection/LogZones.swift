@@ -14,6 +14,9 @@ package struct LogZones {
 
   package init() {}
 
+  /// The zone of a log that has only one container.
+  init(_ zone: ClockZone) { zones = [LogPart.unnamed: zone] }
+
   package var isEmpty: Bool { zones.isEmpty }
 
   func isKnown(_ container: String) -> Bool { zones[container] != nil }
@@ -44,10 +47,7 @@ package struct LogZones {
   ) {
     let settings = zoneSettings(containers, project)
     guard !settings.isEmpty, sets.contains(where: hasOwnClock) else { return }
-    let stated = settings.compactMapValues { setting in
-      let name = String(setting.trimmingPrefix(":"))
-      return ClockZone.named(name) ?? ClockZone(rule: name)
-    }
+    let stated = settings.compactMapValues(zone(setTo:))
     guard !stated.isEmpty else { return }
     let singles = LogChoice(sets.map(\.name)) { names[$0] }.singles
     var candidates: [(set: Int, container: String, zone: ClockZone, span: ClosedRange<Int64>)] = []
@@ -83,7 +83,7 @@ package struct LogZones {
   }
 
   /// The values of `TZ` by service; what a container runs with wins over the files.
-  private static func zoneSettings(_ containers: [ContainerInspection], _ project: ComposeProject?)
+  static func zoneSettings(_ containers: [ContainerInspection], _ project: ComposeProject?)
     -> [String: String]
   {
     var settings: [String: String] = [:]
@@ -92,6 +92,11 @@ package struct LogZones {
     }
     for container in containers { settings[container.service] = container.variable("TZ") }
     return settings
+  }
+
+  static func zone(setTo setting: String) -> ClockZone? {
+    let name = String(setting.trimmingPrefix(":"))
+    return ClockZone.named(name) ?? ClockZone(rule: name)
   }
 
   /// Whether the first lines have a time that is not the engine's.
