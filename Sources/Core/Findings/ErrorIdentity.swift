@@ -57,6 +57,22 @@ package struct ErrorIdentity: Equatable, Sendable {
   /// Whether it has enough words to mean something without the lines around it.
   package var isSentence: Bool { Self.isSentence(whole) }
 
+  /// The hashes of the last words of its messages, by which an index finds errors with a common one.
+  ///
+  /// A message that is no sentence has none.
+  package var phrases: Set<UInt64> {
+    let sentences = whole.messages.filter { message in
+      message.realWords >= Self.minWordsOfSentence
+    }
+    return Set(
+      sentences.map { message in message.endings[min(message.words, Self.minWordsOfPhrase) - 1] })
+  }
+
+  /// Whether it says more than another error, as the wrapper of a message does.
+  package func isLonger(than other: ErrorIdentity) -> Bool {
+    whole.messages.flatMap(\.endings).count > other.whole.messages.flatMap(\.endings).count
+  }
+
   /// Whether it has all messages of another error, however short that is.
   package func includes(_ other: ErrorIdentity) -> Bool { Self.has(whole, other.whole.messages) }
 

@@ -60,12 +60,12 @@ package struct Sighting: Equatable, Sendable, Codable {
 
   /// Whether a line is of the same error group.
   ///
-  /// A line without a key, such as a message of the engine, is compared by its letters.
+  /// A line without a key, such as a message of the engine, is compared by its identity.
   package func hasError(of other: Evidence?) -> Bool {
     if let own = line?.errorKey, let other = other?.errorKey { return own == other }
-    guard let own = line?.text.filter(\.isLetter), let other = other?.text.filter(\.isLetter)
-    else { return line == nil && other == nil }
-    return own.contains(other) || other.contains(own)
+    guard let line, let other else { return line == nil && other == nil }
+    let (first, second) = (ErrorIdentity(message: line.text), ErrorIdentity(message: other.text))
+    return first == second || first.includes(second) || second.includes(first)
   }
 
   /// Whether the numbers from a stranger's bundle can be added up and printed.

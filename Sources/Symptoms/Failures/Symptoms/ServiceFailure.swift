@@ -113,8 +113,9 @@ package struct ServiceFailure: Sendable {
       }
       // A known line is an error of its own, unless it passes this one on.
       let isNear = entry.lines[0].score > best.score - LineRanking.minScore
-      return isWarning
-        || (best.knownClass == nil ? isNear : best.messageText.contains(error.message))
+      guard !isWarning, best.knownClass != nil else { return isWarning || isNear }
+      return ErrorIdentity(message: best.messageText)
+        .includes(ErrorIdentity(message: error.message))
     }
     return (ofWork ?? exception)?.lines[0]
   }

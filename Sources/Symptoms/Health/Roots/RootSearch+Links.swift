@@ -31,27 +31,28 @@ extension RootSearch {
   }
 
   mutating func linkSameMessages() {
-    var first: [String: TroubledService] = [:]
-    for service in ordered {
-      let phrases = (service.symptom?.phrases ?? []).sorted()
-      if let other = phrases.lazy.compactMap({ first[$0] }).first { pair(service, other) }
-      for phrase in phrases where first[phrase] == nil { first[phrase] = service }
+    var first: [UInt64: Int] = [:]
+    for (index, service) in ordered.enumerated() {
+      let phrases = service.symptom?.phrases ?? []
+      if let other = phrases.compactMap({ first[$0] }).min() { pair(service, ordered[other]) }
+      for phrase in phrases where first[phrase] == nil { first[phrase] = index }
     }
   }
 
   /// Links two services that log the same failure; `other` is the likelier root.
   private mutating func pair(_ service: TroubledService, _ other: TroubledService) {
     let (needs, isNeeded) = (calls(service, other), calls(other, service))
-    let (text, otherText) = (service.symptom?.text ?? "", other.symptom?.text ?? "")
+    let error = ErrorIdentity(message: service.symptom?.text ?? "")
+    let otherError = ErrorIdentity(message: other.symptom?.text ?? "")
     // Two programs may each crash on a missing file for unrelated reasons.
-    guard service.isUp || other.isUp || text == otherText else { return }
+    guard service.isUp || other.isUp || error == otherError else { return }
     // Servers behind one proxy refuse the same requests, each in a line of its own.
-    let isSame = text == otherText || service.symptom?.kind == .refusedRequests
+    let isSame = error == otherError || service.symptom?.kind == .refusedRequests
     if needs && isNeeded || isSame && needs == isNeeded {
       return link(service, to: other, .member)
     }
     // Without a known dependency, the client is the one that wraps the other's message.
-    let isClient = needs || !isNeeded && other.isUp && text.count > otherText.count
+    let isClient = needs || !isNeeded && other.isUp && error.isLonger(than: otherError)
     let (client, server) = isClient ? (service, other) : (other, service)
     // A refused login is repaired where the password is given, and anything else at the server.
     let isLogin = [client, server].contains { $0.symptom?.failureClass == .wrongCredentials }

@@ -149,9 +149,12 @@ package struct Symptom: Equatable, Sendable {
   var isAboutClient: Bool { failureClass?.isAboutClient == true && peers.isEmpty }
 
   /// What the same failure has in common in two logs; a proxy and its upstream word refusals differently.
-  var phrases: Set<String> {
-    isAboutPeer ? [] : kind == .refusedRequests ? ["rejected requests"] : MessagePhrases.of(text)
+  var phrases: Set<UInt64> {
+    guard !isAboutPeer else { return [] }
+    return kind == .refusedRequests ? [Self.phraseOfRefusals] : ErrorIdentity(message: text).phrases
   }
+
+  private static let phraseOfRefusals: UInt64 = 0
 
   /// How often it came after a record.
   ///

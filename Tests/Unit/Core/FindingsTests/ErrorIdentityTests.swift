@@ -40,6 +40,26 @@ struct ErrorIdentityTests {
     #expect(ErrorIdentity(message: "job failed: " + message).passesOn(exception) == isPassedOn)
   }
 
+  @Test(arguments: [
+    (
+      #"relation "items" does not exist at character 15"#,
+      #"UndefinedTable: relation "items" does not exist (query 7)"#, true
+    ),
+    ("Too many connections", "OperationalError: (1040, 'Too many connections')", true),
+    (#"relation "items" does not exist"#, #"relation "users" does not exist"#, false),
+    ("import: not found", "export: not found", false),
+  ])
+  func twoLinesHaveACommonPhrase(one: String, other: String, isCommon: Bool) {
+    let (first, second) = (ErrorIdentity(message: one), ErrorIdentity(message: other))
+    #expect(first.phrases.isDisjoint(with: second.phrases) != isCommon)
+  }
+
+  @Test(arguments: [("checkout failed: no tariff", true), ("no tariff 4711 4712", false)])
+  func onlyWordsMakeAnErrorLonger(message: String, isLonger: Bool) {
+    let inner = ErrorIdentity(message: "no tariff")
+    #expect(ErrorIdentity(message: message).isLonger(than: inner) == isLonger)
+  }
+
   @Test func theTimeOfALineIsNoPartOfIt() {
     let lines = ["10:00:01", "10:00:07"].map { time in "2026-03-09 \(time) ERROR no tariff" }
     #expect(ErrorIdentity(message: lines[0]) == ErrorIdentity(message: lines[1]))

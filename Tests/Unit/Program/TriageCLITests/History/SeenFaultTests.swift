@@ -54,6 +54,14 @@ struct SeenFaultTests {
     #expect(seen.hasError(of: Evidence(source: "day.log", text: text, errorKey: key)) == isSame)
   }
 
+  @Test(arguments: [
+    ("start 7: port is already allocated", true), ("port is already allocated elsewhere", false),
+  ])
+  func linesWithoutAGroupAreOneErrorByTheirIdentity(text: String, isSame: Bool) {
+    let seen = look(at: 100, cause: nil, error: "port is already allocated")
+    #expect(seen.hasError(of: Evidence(source: "day.log", text: text)) == isSame)
+  }
+
   @Test func aBriefFaultWithACauseIsNoInterruption() throws {
     #expect(try rows(failing: 100..<110, [look(at: 106, cause: "app/port")]) == ["app/port"])
   }
