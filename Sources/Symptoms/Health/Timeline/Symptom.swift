@@ -151,7 +151,9 @@ package struct Symptom: Equatable, Sendable {
   /// What the same failure has in common in two logs; a proxy and its upstream word refusals differently.
   var phrases: Set<UInt64> {
     guard !isAboutPeer else { return [] }
-    return kind == .refusedRequests ? [Self.phraseOfRefusals] : ErrorIdentity(message: text).phrases
+    guard kind != .refusedRequests else { return [Self.phraseOfRefusals] }
+    // A code such as `query_wait_timeout` says as much as its words.
+    return ErrorIdentity(message: text.replacing("_", with: " ")).phrases
   }
 
   private static let phraseOfRefusals: UInt64 = 0
