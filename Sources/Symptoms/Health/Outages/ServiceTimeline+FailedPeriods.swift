@@ -56,22 +56,20 @@ extension ServiceTimeline {
     return route.flatMap { $0.text.isEmpty ? nil : $0.text }
   }
 
-  /// The failures of a period since its last pause that was too long for chance.
-  private func lastFault(in period: Outage) -> Burst {
-    let rate = FailureRate(failures: period.failures.count, successes: period.failures.successes)
-    let faults = FailedWork.all(of: period, in: activity).split { earlier, later in
-      later.seconds(since: earlier) ?? 0 > OutagePolicy.lead
-        && later.successes - earlier.successes >= rate.successesNeeded
-    }
-    return faults.count > 1 ? faults.last?.span ?? period.failures : period.failures
+  /// The failures of an open period, without those of the earlier faults in it.
+  private func openFailures(in period: Outage, among services: [ServiceTimeline]) -> Burst {
+    let faults = OutageDivision(period, services).outages { _, _ in false }
+    let open = faults.filter { fault in fault.status == .ongoing }
+    return Burst(spanning: open.map(\.failures)) ?? period.failures
   }
 
   /// Adds the failed requests of a service that also succeeds, where no single route shows them.
-  package mutating func addIntermittentFailures() {
+  package mutating func addIntermittentFailures(among services: [ServiceTimeline]) {
     let open = failedPeriods.last { period in
       period.status == .ongoing && RouteHistories(activity).isIntermittent(period.failures)
     }
-    guard let failures = open.map(lastFault), failures.count >= HealthPolicy.longSeries,
+    guard let failures = open.map({ period in openFailures(in: period, among: services) }),
+      failures.count >= HealthPolicy.longSeries,
       RouteHistories(activity).isIntermittent(failures),
       let request = activity.lastRequests.lastFailure,
       !symptoms.contains(where: { symptom in symptom.route?.isPartial == true })

@@ -61,12 +61,20 @@ struct NeighboringOutageTests {
     #expect(told.recovered.count { past in past.failedRequests ?? 0 >= 30 } == 1 - open)
   }
 
-  @Test func threeOutagesInARowAreNotCountedAsOneThatComesAndGoes() throws {
-    let log = traffic(until: 210) { route, second in
-      route == "/cart" && second >= 100 && (second - 100) % 45 < 20 ? 500 : 200
+  @Test(arguments: [(["stock", "price", "basket"], 20), (["stock", "stock", "stock"], 60)])
+  func onlyEpisodesOfOneErrorAreCountedTogether(tables: [String], count: Int) throws {
+    let episodes = [100..<120, 145..<165, 190..<210]
+    var log = traffic(until: 210) { route, second in
+      route == "/cart" && episodes.joined().contains(second) ? 500 : 200
+    }
+    for (table, episode) in zip(tables, episodes) {
+      for second in episode {
+        log.add("api-1", at: second, "ERROR the \(table) table is not loaded")
+      }
     }
     let report = try log.report("--width", "200")
-    #expect(report.hasPrefix("FAULTY") && !report.contains("60 failed requests"), "\(report)")
+    #expect(
+      report.hasPrefix("FAULTY") && report.contains("60 failed") == (count == 60), "\(report)")
   }
 
   @Test(arguments: [(3, 14), (1, 30)])
