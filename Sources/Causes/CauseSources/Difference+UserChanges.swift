@@ -21,13 +21,13 @@ extension Difference {
     result.unchangedServices = Set(provenServices ?? []).subtracting(changes.map(\.shown.service))
     for change in changes where change.shown.workedUntil != nil && change.isOwn != true {
       result.places[change.shown.name, default: []].insert(change.shown.place)
-      let isOfJob = result.jobs.contains(change.shown.service)
-      if !isOfJob { result.servers.insert(change.shown.service) }
-      guard change.mistake == nil || isOfJob else { continue }
+      let affectsJob = result.jobs.contains(change.shown.service)
+      if !affectsJob { result.servers.insert(change.shown.service) }
+      guard change.mistake == nil || affectsJob else { continue }
       for line in change.shown.lines where line.isAdded {
         let place = "\(change.shown.name):\(line.number)"
         result.lines.insert(place)
-        if isOfJob { result.ofJobs.insert(place) }
+        if affectsJob { result.ofJobs.insert(place) }
         if change.hold == .secret || change.hold == .otherData { result.ofLogins.insert(place) }
       }
     }

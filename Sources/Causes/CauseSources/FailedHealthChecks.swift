@@ -54,14 +54,14 @@ struct FailedHealthChecks: CauseSource {
     }
     let check = "the health check" + (test.map { origin in " at \(origin)" } ?? "")
     // The advice for a refused login is written for an application's settings.
-    let isOfLogin = known?.advice.rule.failureClass == .wrongCredentials
+    let isLoginFailure = known?.advice.rule.failureClass == .wrongCredentials
     var correction = FileCorrection(
-      isOfLogin
+      isLoginFailure
         ? "Give \(check) the login that \(name) requires"
         : "Correct what that output names, in \(name) or in \(check)")
     correction.needsBuild = false
     candidate.repair = .corrected(correction, service: name)
-    if !isOfLogin { candidate.rule = known.flatMap { known in RuleAdvice(known.advice) } }
+    if !isLoginFailure { candidate.rule = known.flatMap { known in RuleAdvice(known.advice) } }
     return [candidate]
   }
 }

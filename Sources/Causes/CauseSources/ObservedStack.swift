@@ -81,7 +81,7 @@ package final class ObservedStack {
   }
 
   /// Whether a container was made from the compose files that were read.
-  func isOfTheseFiles(_ container: ContainerInspection) -> Bool {
+  func wasCreatedFromTheseFiles(_ container: ContainerInspection) -> Bool {
     guard let own = container.invocation, let read = known.invocation else { return false }
     return own.project == read.project && own.hasSameFiles(as: read)
   }

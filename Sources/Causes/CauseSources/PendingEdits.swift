@@ -25,7 +25,9 @@ struct PendingEdits: CauseSource {
 
   /// Nil unless the service has a container that was made from the files.
   init?(of service: ComposeService, in project: ComposeProject, _ stack: ObservedStack) {
-    guard let container = stack.container(of: service.name), stack.isOfTheseFiles(container) else {
+    guard let container = stack.container(of: service.name),
+      stack.wasCreatedFromTheseFiles(container)
+    else {
       return nil
     }
     (self.stack, self.service, self.container, self.project) = (stack, service, container, project)
@@ -225,7 +227,7 @@ struct PendingEdits: CauseSource {
       losses.append(
         "A new container would start without the data that \(name) has in \(path) now. Undo that "
           + "edit, or move the data first.")
-    } else if changes.contains(where: \.isOfVolume) {
+    } else if changes.contains(where: \.replacesVolume) {
       losses.append("A new container does not get the files that \(name) has at that mount now.")
     }
     let isSafe = losses.isEmpty && !renewal.isDestructive

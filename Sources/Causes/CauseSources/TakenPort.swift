@@ -13,7 +13,7 @@ package struct TakenPort: CauseSource {
   private static let causeID = "docker/host-port-taken"
 
   /// The running containers of services that the compose files no longer have.
-  var orphans: [ContainerInspection] { stack.model.orphans.filter(stack.isOfTheseFiles) }
+  var orphans: [ContainerInspection] { stack.model.orphans.filter(stack.wasCreatedFromTheseFiles) }
 
   /// The holder of each port at which a start failed.
   package func candidates(for error: IncidentError) -> [Candidate] {

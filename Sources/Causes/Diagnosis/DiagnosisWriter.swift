@@ -74,7 +74,7 @@ struct DiagnosisWriter {
       }
       let rule = lookup.rule(for: candidate)
       if let rule, !rule.isHint, library.cause(cause.id)?.isGeneral == true {
-        if candidate.isOfFile { cause.title = rule.title ?? cause.title }
+        if candidate.isFromPatternFile { cause.title = rule.title ?? cause.title }
         if !rule.meaning.isEmpty { cause.explanation = rule.meaning }
       }
       return DiagnosedCause(
@@ -100,7 +100,7 @@ struct DiagnosisWriter {
   private func checks(_ chosen: [Candidate]) -> [CheckCandidate] {
     let open = chosen.filter { $0.cause.confidence != .confirmed }
     return (open.isEmpty ? Array(chosen.prefix(1)) : open).flatMap { own -> [CheckCandidate] in
-      guard own.isOfFile || own.ground == .mismatch, let text = own.text else { return [] }
+      guard own.isFromPatternFile || own.ground == .mismatch, let text = own.text else { return [] }
       var cause = own.cause
       // A check runs in the service at fault, unless that one is down.
       if base.health.services[cause.service ?? ""]?.isDown == true { cause.service = nil }

@@ -69,7 +69,7 @@ struct IncidentScope {
       let isWaiting = cause.failureClass == .dataLocked && Set(evidence.map(\.kind)).count > 1
       return isWaiting && concernsBlamedPeer(evidence) ? .known : nil
     }
-    if isOver, let incident { return cause.isOfPeriod(incident) ? .known : nil }
+    if isOver, let incident { return cause.belongsToPeriod(incident) ? .known : nil }
     guard !isBesideCrash(cause, evidence) else { return nil }
     if isExplained(by: evidence) || isRefusalOfRoot(cause, evidence) { return .known }
     guard provesHiddenFault(cause, evidence) else { return nil }

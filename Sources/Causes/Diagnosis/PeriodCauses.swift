@@ -157,9 +157,9 @@ struct PeriodCauses {
       return summary(of: crash, nil)
     }
     // An echo is no cause, and neither is what a server logs while it is stopped.
-    let isOfStop = outage.restarted.contains(root) && outage.line?.service == root
+    let isCausedByStop = outage.restarted.contains(root) && outage.line?.service == root
     if let shown = outage.line?.failureClass, let known = library.cause(FailureID.of(shown)),
-      incident.basis == .logged || !shown.isAboutPeer && !isOfStop
+      incident.basis == .logged || !shown.isAboutPeer && !isCausedByStop
     {
       return .init(known.id, known.title, isTitle: true)
     }
@@ -181,7 +181,7 @@ extension FoundCause {
   fileprivate var isEcho: Bool { failureClass?.isAboutPeer == true || isAboutStop }
 
   /// A finding knows only its first and last time, so the period must hold both, or its line agree.
-  func isOfPeriod(_ incident: Incident) -> Bool {
+  func belongsToPeriod(_ incident: Incident) -> Bool {
     let (outage, shown) = (incident.outage, incident.outage?.line?.failureClass)
     guard isEcho else {
       let isWithin = [first, last].allSatisfy { outage?.meets($0, nil, of: incident.root) == true }
@@ -221,7 +221,7 @@ extension Outage {
       return
         "One of \(Phrase.list(restarted, max: 3)) probably failed, but the remaining logs do not show why"
     }
-    guard basis == .unknown, !isOfWaiting else {
+    guard basis == .unknown, !keepsClientsWaiting else {
       return "\(root) \(incident.stateOfRoot(in: self))"
     }
     return line?.failureClass?.isAboutPeer == true

@@ -52,13 +52,13 @@ package struct ContainerChanges {
   /// Whether a new container can be expected to write a file again: a cache, or generated settings.
   ///
   /// The time alone does not tell, since a database is written at the start too.
-  package static func isWrittenAgain(_ path: String, isOfStart: Bool) -> Bool {
+  package static func isWrittenAgain(_ path: String, wasWrittenAtStartup: Bool) -> Bool {
     let words = path.lowercased().split { !$0.isLetter && !$0.isNumber }
     guard dataWords.isDisjoint(with: words) else { return false }
     let isSetting =
       words.contains { ["etc", "conf", "config", "settings"].contains($0) }
       || words.last.map(generatedEndings.contains) == true
-    return words.contains { $0.hasSuffix("cache") } || isSetting && isOfStart
+    return words.contains { $0.hasSuffix("cache") } || isSetting && wasWrittenAtStartup
   }
 
   /// Whether a path is that of a log, which no program needs again, though a person may.

@@ -29,7 +29,7 @@ extension RemedyPlanner {
         because: "the edit changes what a service runs or reads, and only you know what was meant")
     }
     // A build or a start that now succeeds has proven the edit, whatever the program does next.
-    remedy.effect.isProvenByFiles = correction.isOfFailedBuild || service == nil
+    remedy.effect.isProvenByFiles = correction.breaksBuild || service == nil
     remedy.effect.setsFirstLogin = correction.setsFirstLogin
     decide(&remedy, files, for: cause)
     return remedy
@@ -48,18 +48,18 @@ extension RemedyPlanner {
       return correction.files.isEmpty ? [] : startingProject(with: correction.files)
     }
     guard let service = evidence.model.service(named: name) else { return [] }
-    if correction.isOfFailedBuild, evidence.planned != nil {
+    if correction.breaksBuild, evidence.planned != nil {
       return [step("Build \(name)", .build, [name])] + startingProject(with: correction.files)
     }
     // With the build as a step of its own, a rollback does not try the one that fails.
-    if correction.isOfFailedBuild, !evidence.containers.isEmpty {
+    if correction.breaksBuild, !evidence.containers.isEmpty {
       return [
         step("Build \(name)", .build, [name]), step("Recreate \(name)", .recreate(.named), [name]),
       ]
     }
     let names = ([name] + correction.otherServices).distinct().sorted()
     let all = Phrase.list(names)
-    guard correction.files.isEmpty || correction.isOfFailedBuild else {
+    guard correction.files.isEmpty || correction.breaksBuild else {
       let built = names.filter { other in
         (other == name || !evidence.standing(of: other).isIdle)
           && serviceToBuild(after: correction.files, among: [other]) != nil
@@ -70,7 +70,7 @@ extension RemedyPlanner {
       return [step("Recreate \(all)", .recreate(correction.needsPull ? .newest : .named), names)]
     }
     // A failed build keeps Compose from starting any service, and its output does not show if they run.
-    let othersMayBeDown = correction.isOfFailedBuild && evidence.model.services.count > 1
+    let othersMayBeDown = correction.breaksBuild && evidence.model.services.count > 1
     let remark = othersMayBeDown ? " (at a first start, repeat your up command instead)" : ""
     return [step("Build and recreate \(all)\(remark)", .recreate(.built), names)]
   }

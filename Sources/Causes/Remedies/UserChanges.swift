@@ -26,7 +26,7 @@ package struct UserChanges {
     let replaced = remedy.edits.filter { $0.replacement != nil }
     let places = replaced.map { "\($0.file):\($0.line)" }
     let kind = isCorrection ? fault.mismatch?.kind : nil
-    let isOfLogin = [.user, .password, .sharedSecret, .database].contains(kind)
+    let isLoginSetting = [.user, .password, .sharedSecret, .database].contains(kind)
     // To listen on loopback alone may be meant as protection.
     let undoesEdit = (!isCorrection || kind == .loopbackOnly) && !lines.isDisjoint(with: places)
     let mayLoosen = remedy.changes.contains { change in
@@ -37,11 +37,11 @@ package struct UserChanges {
       remedy.effect.raise(to: .reverts)
     }
     if kind == nil && !ofJobs.isDisjoint(with: places)
-      || isOfLogin && !ofLogins.isDisjoint(with: places)
+      || isLoginSetting && !ofLogins.isDisjoint(with: places)
     {
       remedy.effect.raise(to: .irreversible)
       let warning =
-        isOfLogin
+        isLoginSetting
         ? "This reverts your new secret or database name. If you intended it, change the server instead."
         : "The job may then repeat work that it has done before."
       remedy.caution = [warning, remedy.caution].compactMap { $0 }.joined(separator: " ")

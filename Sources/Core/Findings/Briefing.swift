@@ -37,7 +37,7 @@ package struct Briefing: Equatable, Sendable {
       self.lines = lines
     }
 
-    package var isOfFile: Bool { kind == .lead || kind == .setup }
+    package var quotesFile: Bool { kind == .lead || kind == .setup }
   }
 
   /// The most important first; a file may come again with more lines.
@@ -74,7 +74,7 @@ package struct Briefing: Equatable, Sendable {
         size += line.text.utf8.count + 1
         taken.append(line)
       }
-      let needed = excerpt.isOfFile ? min(new.count, Self.minLines) : 1
+      let needed = excerpt.quotesFile ? min(new.count, Self.minLines) : 1
       guard !taken.isEmpty, taken.count >= needed else { continue }
       remaining -= size
       if let index {

@@ -60,7 +60,7 @@ package struct RecentChange: Equatable, Sendable, Codable {
   }
 
   /// Whether the service runs another image by it.
-  package var isOfImage: Bool { kind == .image || lines.contains { $0.setting == "image" } }
+  package var changesImage: Bool { kind == .image || lines.contains { $0.setting == "image" } }
 
   /// `nginx.conf:12`, or the image or container with its name.
   package var place: String {

@@ -87,7 +87,7 @@ final class ServiceReview {
     var isSame = isOfPodmanCompose || deployed != nil ? nil : isSameByCompose
     if isSame == true {
       // The hash covers the name that a service calls a volume by, not the volume behind it.
-      others.changes.removeAll { !$0.isOfVolume }
+      others.changes.removeAll { !$0.replacesVolume }
       others.changes += engineSettings.flatMap(\.manualChanges).distinct(by: \.path)
     } else if isOfPodmanCompose {
       if written != nil, isNewerThanFiles { isSame = true }

@@ -40,12 +40,13 @@ struct UnsavedFiles {
     let (changes, kept) = (ContainerChanges(diff), container.mounts.map(\.destination) + renewed)
     var checked = 0
     for path in changes.possibleData(beside: kept, dataFolder: dataFolder) {
-      func isData(isOfStart: Bool) -> Bool {
+      func isData(wasWrittenAtStartup: Bool) -> Bool {
         dataFolder.map(path.isWithin) == true
           || !ContainerChanges.isLog(path)
-            && !ContainerChanges.isWrittenAgain(path, isOfStart: isOfStart)
+            && !ContainerChanges.isWrittenAgain(path, wasWrittenAtStartup: wasWrittenAtStartup)
       }
-      if data.count < Self.maxListedFiles, isData(isOfStart: false) || ContainerChanges.isLog(path)
+      if data.count < Self.maxListedFiles,
+        isData(wasWrittenAtStartup: false) || ContainerChanges.isLog(path)
       {
         checked += 1
         let archive =
@@ -53,13 +54,15 @@ struct UnsavedFiles {
         if let archive, archive.status == 0, archive.output.count <= Self.emptyArchiveBytes {
           continue
         }
-        if isData(isOfStart: isOfStart(ArchiveHead(archive?.output ?? []))) { data.append(path) }
+        if isData(wasWrittenAtStartup: wasWrittenAtStartup(ArchiveHead(archive?.output ?? []))) {
+          data.append(path)
+        }
       }
       roots.insert(changes.root(of: path, beside: kept))
     }
   }
 
-  private func isOfStart(_ file: ArchiveHead?) -> Bool {
+  private func wasWrittenAtStartup(_ file: ArchiveHead?) -> Bool {
     guard let modified = file?.modified, let started = container.state.started else { return false }
     return Self.startSeconds.contains(Double(modified) - Double(started.nanoseconds) / 1e9)
   }

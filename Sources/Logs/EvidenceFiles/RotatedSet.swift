@@ -11,11 +11,11 @@ package enum RotatedSet {
     var log: String
     /// 1 for `web.log.1`, and 0 for a file that was not rotated.
     var rotation = 0
-    var isOfEarlierRun = false
+    var isFromEarlierRun = false
     var isPacked = false
 
     func precedes(_ other: Part) -> Bool {
-      if isOfEarlierRun != other.isOfEarlierRun { return isOfEarlierRun }
+      if isFromEarlierRun != other.isFromEarlierRun { return isFromEarlierRun }
       if rotation != other.rotation { return rotation > other.rotation }
       return !isPacked && other.isPacked
     }
@@ -68,7 +68,7 @@ package enum RotatedSet {
     guard part.rotation == 0, let current = currentRun(of: path, among: present) else {
       return part
     }
-    return Part(log: current, isOfEarlierRun: true, isPacked: part.isPacked)
+    return Part(log: current, isFromEarlierRun: true, isPacked: part.isPacked)
   }
 
   /// The part that a file is by its name alone.

@@ -140,7 +140,7 @@ package struct TriageConclusion {
     report.code = (report.code + minor).distinct(by: \.service)
     report.notes += knowledge.projectFolders.map { "The rules in \($0) were used." }
     let ignored = [assessed.ignoredNote].compactMap { $0 }
-    if stack.ignored.isOfComposeFile {
+    if stack.ignored.hasComposeFileEntries {
       report.disclosures += ignored
     } else {
       report.notes += ignored

@@ -16,7 +16,7 @@ extension ErrorList.Entry {
   package func isPart(of other: Self) -> Bool {
     guard id != nil, code == nil || code?.location == other.code?.location else { return false }
     if id == other.id || code != nil && error.type == other.error.type { return true }
-    guard !other.isWarning, isOfSameTime(as: other) else { return false }
+    guard !other.isWarning, endedDuring(other) else { return false }
     return givesReason(of: other)
       || service == other.service
         && (isFragment || isExitNotice || isNext(to: other) || endsWith(other))
@@ -32,8 +32,8 @@ extension ErrorList.Entry {
   /// Whether it is a plain line that stands next to the first and the last line of another error.
   private func isNext(to other: Self) -> Bool {
     // Many tools begin each line with `Error:`, which is no exception without a stack trace.
-    let isOfTool = error.type == "Error" && error.frame == nil
-    guard isPlainLine || isOfTool, work.allSatisfy(other.work.contains) else { return false }
+    let isToolError = error.type == "Error" && error.frame == nil
+    guard isPlainLine || isToolError, work.allSatisfy(other.work.contains) else { return false }
     let pauses = secondsApart(from: other)
     // Without times, only a start between two lines shows that they do not belong together.
     if pauses.isEmpty, isNew != other.isNew { return false }
@@ -77,7 +77,7 @@ extension ErrorList.Entry {
   private var isPlainLine: Bool { id != nil && error.type == nil && code == nil }
 
   /// Whether it ended during another error; true where that is not known.
-  package func isOfSameTime(as other: Self) -> Bool {
+  package func endedDuring(_ other: Self) -> Bool {
     let before = other.extent.first.seconds(since: extent.last) ?? 0
     let after = extent.last.seconds(since: other.extent.last) ?? 0
     return max(before, after) <= Self.maxSecondsOfEvent

@@ -35,7 +35,7 @@ package struct ErrorList: Equatable, Sendable {
     /// Whether older lines of the log are lost, so that there may have been more.
     package var isPartial: Bool = false
     /// Whether compose or a build wrote it, whose lines `view` names and rates otherwise.
-    package var isOfCompose: Bool = false
+    package var isFromCompose: Bool = false
     package var isWarning: Bool = false
     /// Whether the stack also logs it while it works, so that it belongs to no incident.
     package var isBackground: Bool = false

@@ -6,8 +6,8 @@ extension TriageReport {
   package func citation(_ evidence: Evidence) -> String {
     guard let source = Self.liveSource(evidence.source) else { return evidence.location }
     // The name of a bundle's own file does not say what it holds.
-    let isOfEngine = evidence.line == nil && !evidence.source.hasPrefix("logs/")
-    guard isLive else { return evidence.location + (isOfEngine ? " (\(source))" : "") }
+    let isFromEngine = evidence.line == nil && !evidence.source.hasPrefix("logs/")
+    guard isLive else { return evidence.location + (isFromEngine ? " (\(source))" : "") }
     return source + (evidence.time.map { ", \(Phrase.zonedTime($0))" } ?? "")
   }
 

@@ -139,7 +139,7 @@ package struct ExitedServer {
 }
 
 extension WrittenCommand {
-  private var isShellForm: Bool { line != nil && !isOfCompose }
+  private var isShellForm: Bool { line != nil && !isSetInComposeFile }
 
   fileprivate var backgroundStart: BackgroundStart? {
     isShellForm ? BackgroundStart(script: line ?? "") : BackgroundStart(words)

@@ -11,7 +11,7 @@ struct WrittenCommand {
   let words: [String]
   /// The whole text; nil for a list.
   let line: String?
-  let isOfCompose: Bool
+  let isSetInComposeFile: Bool
   let text: SourceText
   let lines: ClosedRange<Int>
 
@@ -23,7 +23,7 @@ struct WrittenCommand {
     name = step.keyword
     words = instruction.execWords ?? ShellWords.split(instruction.arguments)
     line = instruction.execWords == nil ? instruction.arguments : nil
-    isOfCompose = false
+    isSetInComposeFile = false
     self.text = text
     lines = instruction.lines
   }
@@ -33,14 +33,14 @@ struct WrittenCommand {
     line = (node.written ?? node.text)?.trimmingBlanks
     words =
       line.map(ShellWords.split) ?? node.items.compactMap { item in item.written ?? item.text }
-    isOfCompose = true
+    isSetInComposeFile = true
     self.text = text
     lines = text.lines(of: node.origin)
   }
 
   /// Whether Docker gives it to a shell, or it starts one itself.
   var usesShell: Bool {
-    if line != nil, !isOfCompose { return true }
+    if line != nil, !isSetInComposeFile { return true }
     return zip(words, words.dropFirst()).contains { program, option in
       program.hasSuffix("sh") && option.first == "-" && option.contains("c")
     }
@@ -74,7 +74,7 @@ struct WrittenCommand {
 
   /// The file with the command as a list; nil unless the command has its lines to itself.
   func rewritten(as words: some Sequence<String>) -> SourceText? {
-    let start = isOfCompose ? name + ":" : name
+    let start = isSetInComposeFile ? name + ":" : name
     let first = text[lines.lowerBound].trimmingBlanks
     guard first.uppercased().hasPrefix(start.uppercased()),
       !["&", "*", "--"].contains(where: first.dropFirst(start.count).trimmingBlanks.hasPrefix)

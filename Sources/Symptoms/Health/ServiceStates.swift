@@ -109,6 +109,6 @@ extension SymptomFacts {
     if let handled = lines.first(where: \.isHandled) { return handled }
     let open = lines.filter { line in line.recovery != .recovered }
     guard open.isEmpty else { return open.first { line in line.strongEvidence != nil } }
-    return lines.first { line in line.strongEvidence != nil || line.symptom.isOfOwnCode }
+    return lines.first { line in line.strongEvidence != nil || line.symptom.isRaisedInOwnCode }
   }
 }

@@ -30,7 +30,7 @@ package struct Complaint: Sendable {
       .contains(failureClass)
   }
 
-  var isOfLogin: Bool {
+  var isLoginFailure: Bool {
     failureClass.map { $0 == .wrongCredentials }
       ?? says(
         "authentication failed", "login failed", "password doesn't match", "password mismatch")

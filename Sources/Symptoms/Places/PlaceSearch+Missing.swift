@@ -16,7 +16,7 @@ extension PlaceSearch {
         term.isCompound && line.hits(of: term.text).contains(where: \.isKey)
           || term.text == option && variable.use.text.contains("--\(term.text)")
       }
-        || (isEmpty || complaint.isOfLogin) && complaint.says(kind)
+        || (isEmpty || complaint.isLoginFailure) && complaint.says(kind)
     }
     let isOnlyOne = isEmpty && complaint.mayBeOfSettings && unset.count == 1
     guard let (name, use, _) = named.first ?? (isOnlyOne ? unset.first : nil) else { return [] }
@@ -39,7 +39,7 @@ extension PlaceSearch {
 
   /// The entry of a refused user in a file of accounts, or else the definition of the one password.
   func ofLogin(_ complaint: Complaint, _ terms: [Term]) -> [Place] {
-    guard complaint.isOfLogin else { return [] }
+    guard complaint.isLoginFailure else { return [] }
     let entries = terms.flatMap { index.hits(of: $0.text) }.filter { hit in
       hit.line.owner != .other && hit.line.text.hasPrefix(hit.text + ":")
         && hit.line.isOfAccounts

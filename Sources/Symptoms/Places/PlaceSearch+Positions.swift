@@ -93,10 +93,11 @@ extension PlaceSearch {
       return position.path == nil && complaint.says(ending)
         && complaint.says("conf", "yaml", "toml")
     }
-    let isOfAnyFile =
+    let mayBeInAnyFile =
       position.path == nil && complaint.isFatal && complaint.says("parse error", "syntax error")
       && !complaint.says("json", "xml", "sql")
-    return [withWord.distinct(), ofSyntax, isOfAnyFile ? Array(settings.targets.keys) : []].first {
+    return [withWord.distinct(), ofSyntax, mayBeInAnyFile ? Array(settings.targets.keys) : []].first
+    {
       $0.count == 1
     }?.first
   }

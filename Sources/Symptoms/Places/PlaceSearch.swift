@@ -130,7 +130,7 @@ package struct PlaceSearch {
       let found = respelled(place, hit, offered: [])
       // A refused user may be right, and only its password wrong.
       if term.blame != nil { return [found] }
-      if complaint.isOfLogin, found != place { return [place] }
+      if complaint.isLoginFailure, found != place { return [place] }
     }
     return []
   }
@@ -173,8 +173,8 @@ package struct PlaceSearch {
     let isVariable = term.text.contains("_") && !term.text.contains(where: \.isLowercase)
     if isVariable || term.text.hasPrefix("--") { return term.weight + 1 }
     // The setting that names a folder is right if only the data in it is wrong.
-    let isOfPath = [.fileMissing, .pathNotPermitted].contains(complaint.failureClass)
-    if complaint.isOfFiles { return isOfPath && term.isCompound ? term.weight + 2 : nil }
+    let isPathError = [.fileMissing, .pathNotPermitted].contains(complaint.failureClass)
+    if complaint.isOfFiles { return isPathError && term.isCompound ? term.weight + 2 : nil }
     if complaint.failureClass == .nameNotResolved { return term.isPath ? nil : term.weight + 3 }
     if complaint.isOfAddress { return term.text.contains(":") ? term.weight + 2 : nil }
     if complaint.failureClass == .wrongCredentials { return nil }

@@ -119,7 +119,7 @@ struct FailedBuildCause: CauseSource {
 
   private static func repair(_ correction: FileCorrection?, of service: String?) -> Repair? {
     guard var correction else { return nil }
-    correction.isOfFailedBuild = true
+    correction.breaksBuild = true
     return .corrected(correction, service: service)
   }
 }

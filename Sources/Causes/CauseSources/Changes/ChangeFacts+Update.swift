@@ -25,7 +25,7 @@ extension ChangeFacts {
     failure.hasFailedBeforeUpdate = stack.hasFailed(root, before: update)
     // A good state knows more of the time before.
     let known = stack.difference.changes.first { change in
-      change.shown.service == update.service && change.shown.isOfImage
+      change.shown.service == update.service && change.shown.changesImage
         && change.shown.workedUntil != nil
     }
     var change = known ?? Self.change(for: update, at: update.since ?? failure.onset)

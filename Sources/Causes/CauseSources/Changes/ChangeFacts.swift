@@ -41,9 +41,9 @@ struct ChangeFacts {
     return failure.servers.contains(shown.service) ? .server : .other
   }
 
-  var isBesideNewImage: Bool { failure.mayLieInNewImage && !shown.isOfImage }
-  var isOfClient: Bool { failure.clients.contains(shown.service) }
-  var isOfGit: Bool { shown.workedUntil == nil }
+  var isBesideNewImage: Bool { failure.mayLieInNewImage && !shown.changesImage }
+  var isInClient: Bool { failure.clients.contains(shown.service) }
+  var isKnownOnlyFromGit: Bool { shown.workedUntil == nil }
 
   /// Whether its lines define a new service, which shows that the stack is still being set up.
   var addsService: Bool {
@@ -57,7 +57,7 @@ struct ChangeFacts {
   var isRelated: Bool {
     if distance != .other { return true }
     // A service that behaves differently without giving a reason may be affected by any change.
-    if failure.isDeviation, isOfClient || !failure.statesOwnReason && !isCoincidence { return true }
+    if failure.isDeviation, isInClient || !failure.statesOwnReason && !isCoincidence { return true }
     let mayBeAboutClient = failure.decisive?.failureClass?.isAboutClient != false
     let isInvolved =
       failure.affected.contains(shown.service) || errorWords.contains(shown.service)
@@ -164,7 +164,7 @@ struct ChangeFacts {
   }
 
   /// Whether it was made in a server, while the error has a reason of its own.
-  var isOfUninvolvedServer: Bool {
+  var isInUninvolvedServer: Bool {
     distance == .server && !isNamed && !hidesData && failure.statesOwnReason
       && !errorWords.contains(shown.service) && !mayBeRefusedByServer
   }
@@ -230,7 +230,7 @@ struct ChangeFacts {
 
   /// Whether the service did work with the former text, and was never seen to fail with it.
   var wasFormerGood: Bool {
-    !isOfGit && failure.hasWorked && change.failedBefore?.contains(failure.root) != true
+    !isKnownOnlyFromGit && failure.hasWorked && change.failedBefore?.contains(failure.root) != true
   }
 
   /// Whether the error was there before the change.
@@ -260,8 +260,8 @@ struct ChangeFacts {
   private var hasLasted: Bool {
     let isProven = change.isProven && !failure.isDeviation
     // An earlier edit of a client does not explain an error that has a reason of its own.
-    let isOfUninvolvedClient = isOfClient && isCoincidence && failure.statesOwnReason
-    let limit = isOfUninvolvedClient ? ChangePolicy.maxHintDelay : ChangePolicy.maxDelay
+    let isInUninvolvedClient = isInClient && isCoincidence && failure.statesOwnReason
+    let limit = isInUninvolvedClient ? ChangePolicy.maxHintDelay : ChangePolicy.maxDelay
     return !isNamed && (hasSucceeded || isProven) || shown.hasWorkedSince && delay > limit
   }
 

@@ -57,18 +57,18 @@ enum ChangeTable {
       // `fix --apply` corrected a port.
       Row(name: "own-repair", relation: .unrelated) { $0.change.isOwn == true },
       // The application was edited, and its database crashes.
-      Row(name: "of-a-client", relation: .unrelated) { !$0.isRelated && $0.isOfClient },
+      Row(name: "of-a-client", relation: .unrelated) { !$0.isRelated && $0.isInClient },
 
       // Git has a file of a service that the failing one does not need, or one saved after the failure.
       Row(name: "git-elsewhere", relation: .unrelated) {
-        $0.isOfGit && ($0.distance == .other || $0.isAfterLastError)
+        $0.isKnownOnlyFromGit && ($0.distance == .other || $0.isAfterLastError)
       },
       // `unknown variable 'max_alowed_packet'`: the error is the proof, and the change has the spelling.
       Row(name: "rejected-typing-error", relation: .linked(.named)) { facts in
         facts.mayBeCause && facts.isRejectedTypingError
       },
       // Git knows the former lines, and not that they worked.
-      Row(name: "git", relation: .hint) { $0.isOfGit },
+      Row(name: "git", relation: .hint) { $0.isKnownOnlyFromGit },
       // A directive was added, and the program refuses its line.
       Row(name: "named", relation: .linked(.named)) { $0.isCause && $0.isNamed },
       // The program crashed on a keyword, the user corrected it, and now a module is missing.
@@ -91,7 +91,7 @@ enum ChangeTable {
       Row(name: "adds-a-service", relation: .hint) { $0.isCause && $0.addsService },
       // A price was edited in a service that works, and its client raises an unrelated exception.
       Row(name: "uninvolved-server", relation: .hint) { facts in
-        facts.isCause && facts.isCoincidence && facts.isOfUninvolvedServer
+        facts.isCause && facts.isCoincidence && facts.isInUninvolvedServer
       },
       // A line of haproxy.cfg was deleted, and every request gets 503.
       Row(name: "precedes-failure", relation: .linked(.circumstance)) { $0.isCause },
@@ -118,8 +118,8 @@ enum ChangeTable {
     if case .linked(let link) = relation { suspect.link = link }
     suspect.hadWorked = facts.wasFormerGood
     suspect.isCoincidence = facts.isCoincidence
-    suspect.isOfUninvolvedServer = facts.isOfUninvolvedServer
-    if !facts.isOfGit {
+    suspect.isInUninvolvedServer = facts.isInUninvolvedServer
+    if !facts.isKnownOnlyFromGit {
       suspect.change.shown.isFormerInDoubt = !facts.wasFormerGood
       suspect.change.shown.isCleared = facts.hasSucceeded && facts.change.succeeded != nil
     }

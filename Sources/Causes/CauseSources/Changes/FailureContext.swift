@@ -88,18 +88,18 @@ extension FailureContext {
     isErrorUsual =
       isServing && !isDeviation && decisive?.failureClass?.isAboutPeer != true
       && Difference.isAmong(error, stack.difference.usualComplaints?[root] ?? [])
-    let isOfCode =
+    let mayBeCodeError =
       decisive?.failureClass?.mayLieInSource ?? (decisive.flatMap(stack.trace) != nil)
     mayLieInNewImage =
-      isOfCode
-      && changes.contains { $0.shown.service == root && $0.shown.isOfImage && !$0.isProven }
+      mayBeCodeError
+      && changes.contains { $0.shown.service == root && $0.shown.changesImage && !$0.isProven }
     let concerned = self.servers.union([root])
     hasChangedSecret =
       decisive?.failureClass == .wrongCredentials
       && changes.contains { $0.isHidden && !$0.isProven && concerned.contains($0.shown.service) }
     let failsOpenly = incident?.outage?.line?.service == root
     statesOwnReason =
-      decisive?.failureClass.map { known in !known.isAboutPeer } ?? (isOfCode || failsOpenly)
+      decisive?.failureClass.map { known in !known.isAboutPeer } ?? (mayBeCodeError || failsOpenly)
     errors = stack.errors[root] ?? []
     refusedSince =
       stack.findings.all.first { $0.service == root && $0.values["one-route"] != nil }?.first

@@ -53,7 +53,7 @@ struct Reverts {
     // That the likeliest change cannot be reverted is no reason to revert a working service.
     if let first = suspects.first, !canBeReverted(first) {
       free.removeAll { suspect in
-        (suspect.isCoincidence || suspect.isOfUninvolvedServer)
+        (suspect.isCoincidence || suspect.isInUninvolvedServer)
           && suspect.change.shown.service != first.change.shown.service
       }
     }

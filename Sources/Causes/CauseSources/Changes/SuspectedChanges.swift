@@ -20,7 +20,7 @@ package struct SuspectedChanges: CauseSource {
     /// Whether its service has worked with it, and the error has none of its words.
     package var isCoincidence: Bool = false
     /// Whether it is the change of a server, and the client's error does not point to that server.
-    var isOfUninvolvedServer: Bool = false
+    var isInUninvolvedServer: Bool = false
   }
 
   let stack: ObservedStack
@@ -66,7 +66,7 @@ package struct SuspectedChanges: CauseSource {
     } else {
       candidate.repair = .reversed(trials, forward: nil)
     }
-    if linked.count == 1, first.shown.isOfImage,
+    if linked.count == 1, first.shown.changesImage,
       let update = stack.update(of: first.shown.service)
     {
       UpgradedImages(stack: stack).describe(update, in: &candidate, as: nil)
@@ -86,7 +86,7 @@ package struct SuspectedChanges: CauseSource {
 
   /// What to do about a change that is not reverted.
   private func advice(on change: RecentChange, heldBy hold: Difference.RevertObstacle?) -> Remedy {
-    if change.isOfImage, stack.publishedImage(of: change.service) != nil {
+    if change.changesImage, stack.publishedImage(of: change.service) != nil {
       return UpgradedImages(stack: stack).advice(
         on: stack.update(of: change.service)?.image, of: change.service, adapting: nil)
     }

@@ -19,7 +19,7 @@ struct CommandOutput {
     let owner: String
     var writer: AdvisingRule.Writer = .tool
     /// Whether it is in the log of its owner, which it need not be about.
-    var isOfLog: Bool = false
+    var isInOwnersLog: Bool = false
 
     var evidence: Evidence {
       let end = text.withoutOuterErrors(fitting: Evidence.maxTextLength - 1)
@@ -88,7 +88,7 @@ struct CommandOutput {
         return record.writtenLines.prefix(Self.maxLines).map { number, text in
           Line(
             source: record.source, number: number, text: text, owner: name, writer: writer,
-            isOfLog: true)
+            isInOwnersLog: true)
         }
       }
     }

@@ -44,7 +44,7 @@ struct FailedCommand: CauseSource {
     candidate.quote(line.evidence)
     candidate.cause.isComposeState = true
     let isAboutService =
-      line.owner != ServiceTimeline.composeName && !line.isOfLog
+      line.owner != ServiceTimeline.composeName && !line.isInOwnersLog
       && stack.known[line.owner]?.isNamed != false
     if isAboutService, !candidate.cause.title.contains(line.owner) {
       candidate.cause.facts = ["The error is about \(line.owner)."]

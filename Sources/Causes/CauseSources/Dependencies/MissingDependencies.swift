@@ -48,7 +48,7 @@ struct MissingDependencies: CauseSource {
   private func ofPackage(in error: IncidentError) -> Candidate? {
     guard let line = error.line, let failed = FailedImport(line.evidence.text),
       error.failureClass == .moduleMissing || error.isFirst && stack.failing.contains(error.root),
-      failed.member == nil || !stack.isOfPublishedImage(line)
+      failed.member == nil || !stack.isRaisedInPublishedImage(line)
     else { return nil }
     let used = manifests(of: line.service, for: failed.ecosystem.name)
     let manifest = used.first { failed.entry(in: $0) != nil } ?? used.first

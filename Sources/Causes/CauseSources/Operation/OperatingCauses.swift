@@ -130,7 +130,7 @@ struct MeasuredIncident {
   /// Whether its errors are those of a client that gets no answer in time.
   var waits: Bool {
     let outage = stack.incidents.first { $0.root == root }?.outage
-    return outage?.isOfWaiting == true && outage?.measure != .skipped
+    return outage?.keepsClientsWaiting == true && outage?.measure != .skipped
       || says(anyOf: ["timed out", "timeout", "timedout", "deadline exceeded", " 504 ", " 499 "])
       || stack.findings.finding("container/healthcheck-timeout", about: .service(root)) != nil
   }

@@ -32,7 +32,7 @@ struct ClosedFolders: CauseSource {
       "The folder \(mount.source) belongs to root, and \(line.service) runs as user \(writer)",
       service: line.service, failureClass: .pathNotPermitted)
     candidate.cause.objects = [mount.target]
-    if mount.isEmpty, mount.isOfHost {
+    if mount.isEmpty, mount.isBindMount {
       candidate.cause.facts = ["Docker creates a missing folder of a mount with root as its owner."]
     }
     candidate.quote(line.evidence)

@@ -40,9 +40,9 @@ extension ObservedStack {
 
   /// The names of a list, each with its reason on the next line; a request's fields are listed alike.
   private static func listedFields(in lines: [String]) -> [FaultyVariable] {
-    let isOfSettings = lines.contains(where: LookupWording.settingsList.matches)
+    let isSettingsError = lines.contains(where: LookupWording.settingsList.matches)
     return zip(lines, lines.dropFirst()).compactMap { name, reason in
-      guard name.isVariableName, isOfSettings || name == name.uppercased() else { return nil }
+      guard name.isVariableName, isSettingsError || name == name.uppercased() else { return nil }
       if LookupWording.missingField.matches(reason) {
         return FaultyVariable(name: name.uppercased(), state: .missing)
       }

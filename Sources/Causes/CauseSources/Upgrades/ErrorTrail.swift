@@ -8,7 +8,7 @@ struct ErrorTrail {
   /// The paths of those frames, the innermost first.
   private(set) var paths: [String] = []
   /// Whether the message is all that a step of a build printed, which names many packages in passing.
-  private(set) var isOfBuild: Bool = false
+  private(set) var isBuildStepOutput: Bool = false
 
   private static let maxLines: Int = 400
   private static let maxLineLength: Int = 2000
@@ -39,7 +39,7 @@ struct ErrorTrail {
 
   /// An installer runs its own code in every failure, so only the innermost frame counts.
   init(ofBuild output: [String]) {
-    isOfBuild = true
+    isBuildStepOutput = true
     message = output.map(\.trimmingBlanks).filter { line in StackFrame(line[...]) == nil }
     let frames = output.compactMap { line in StackFrame(line[...]) }
     let innermost = frames.last?.path.hasSuffix(".py") == true ? frames.last : frames.first

@@ -30,7 +30,7 @@ struct ImageVersions: CauseSource {
     }
     // Without a tag that has it, the version may be that of a library, a format or another service.
     let name = tagged.first?.name ?? line.service
-    let isOfImage =
+    let isImageAtFault =
       !tagged.isEmpty || versions.isOfData && stack.model.service(named: name)?.build == nil
     let kind: FailureClass = versions.isOfData ? .dataVersion : .protocolMismatch
     let title =
@@ -40,12 +40,12 @@ struct ImageVersions: CauseSource {
       .imageVersion, link: .known, FailureID.of(kind), title, service: name, confidence: .likely,
       failureClass: kind)
     candidate.hasGeneralAdvice = tagged.isEmpty
-    if isOfImage {
+    if isImageAtFault {
       candidate.cause.imageNote = "this is too \(versions.needsNewer ? "old" : "new")"
     }
     candidate.advise(
       stack.advice.change(
-        isOfImage ? "image:" : "the image or package that has \(versions.running)",
+        isImageAtFault ? "image:" : "the image or package that has \(versions.running)",
         to: versions.needed,
         isNewer: versions.needsNewer, isOfData: versions.isOfData))
     return candidate
@@ -56,7 +56,7 @@ struct ImageVersions: CauseSource {
     let isBug =
       trace?.isMistakeInCode == true || FailedImport(line.evidence.text)?.member != nil
       || stack.findings.finding(FailureID.of(.programBug), about: .service(line.service)) != nil
-    guard isBug, stack.failing.contains(line.service), stack.isOfPublishedImage(line),
+    guard isBug, stack.failing.contains(line.service), stack.isRaisedInPublishedImage(line),
       error.failureClass?.mayLieInSource != false, line.places.first?.isWrong != true
     else { return nil }
     var candidate = Candidate(
@@ -81,7 +81,7 @@ extension ObservedStack {
   }
 
   /// Whether an error was raised in a published image, and not in code that is mounted into it.
-  func isOfPublishedImage(_ line: DecisiveLine) -> Bool {
+  func isRaisedInPublishedImage(_ line: DecisiveLine) -> Bool {
     guard publishedImage(of: line.service) != nil, let service = model.service(named: line.service)
     else { return false }
     guard let frames = trace(of: line)?.frames else { return service.commandWords.isEmpty }

@@ -20,7 +20,7 @@ struct PackageSuspects {
         ?? false
     }
     let needed = rebuild.updates.filter { update in
-      guard let installer = update.installer, !trail.isOfBuild else { return false }
+      guard let installer = update.installer, !trail.isBuildStepOutput else { return false }
       return (rebuild.users[update.name] ?? []).contains { user in
         naming.names(user, nil, of: installer)
       }
@@ -63,7 +63,7 @@ private struct Naming {
 
   private static func isProgress(_ line: String, in trail: ErrorTrail) -> Bool {
     var contents = ImageContents()
-    return trail.isOfBuild && contents.take(reported: line)
+    return trail.isBuildStepOutput && contents.take(reported: line)
   }
 
   func names(_ package: String, _ version: String?, of installer: Installer) -> Bool {
@@ -78,7 +78,8 @@ private struct Naming {
     }
     let isInMessage = words.contains { word in
       isIn(word.name)
-        && (!trail.isOfBuild || !word.version.isEmpty && version?.hasPrefix(word.version) == true)
+        && (!trail.isBuildStepOutput
+          || !word.version.isEmpty && version?.hasPrefix(word.version) == true)
     }
     return isInMessage
       || trail.paths.contains { path in

@@ -88,7 +88,7 @@ extension ObservedStack {
     update.arrived = history.isArrivalUnknown == true ? nil : history.arrived
     if history.isFormerKnown == true {
       update.isBesideEdit = difference.changes.contains { change in
-        change.shown.service == container.service && !change.shown.isOfImage
+        change.shown.service == container.service && !change.shown.changesImage
       }
     } else {
       let longBefore = container.created?.adding(seconds: -Self.settledEdit) ?? history.arrived

@@ -78,7 +78,7 @@ struct UpdatedPackages: CauseSource {
     candidate.cause.title = "\(service) cannot be built since \(what)"
     candidate.cause.facts = suspects.count == 1 ? [] : [Self.sentence(listing: suspects)]
     var correction = pin(suspects, of: service)
-    correction.isOfFailedBuild = true
+    correction.breaksBuild = true
     candidate.repair = .corrected(correction, service: service)
     candidate.rule = nil
     candidate.hasGeneralAdvice = false

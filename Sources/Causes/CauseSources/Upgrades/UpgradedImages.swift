@@ -18,8 +18,8 @@ package struct UpgradedImages: CauseSource {
   package func candidates(for error: IncidentError) -> [Candidate] {
     guard error.isFirst, error.line?.places.first?.replacement == nil else { return [] }
     // A client logs what its upgraded server no longer accepts.
-    let isOfServer = [.protocolMismatch, .dataVersion].contains(error.failureClass)
-    let servers = isOfServer ? stack.model.dependencies(of: error.root).sorted() : []
+    let mayBeServerUpgrade = [.protocolMismatch, .dataVersion].contains(error.failureClass)
+    let servers = mayBeServerUpgrade ? stack.model.dependencies(of: error.root).sorted() : []
     return [([error.root] + servers).firstResult { candidate(of: $0, for: error) }].compactMap(
       \.self)
   }

@@ -150,7 +150,7 @@ package struct Cause: Sendable {
   @Indirect package var nextCheck: Check?
   @Indirect package var remedy: RemedyPlan?
   /// Whether it comes from a rule with a meaning, and not from a cause file.
-  package var isOfRule = false
+  package var isFromRule = false
 }
 
 extension Cause {
@@ -160,6 +160,6 @@ extension Cause {
     self.init(
       id: id, group: Group(ofPath: id), failureClass: failureClass,
       evidence: [link], title: title,
-      remedy: fix.map { RemedyPlan(title: $0) }, isOfRule: true)
+      remedy: fix.map { RemedyPlan(title: $0) }, isFromRule: true)
   }
 }

@@ -23,10 +23,10 @@ extension Candidate {
   }
 
   private func refines(_ known: Candidate) -> Bool {
-    guard known.text != nil, !isOfHidingMount, !known.isOfHidingMount else { return false }
+    guard known.text != nil, !blamesHidingMount, !known.blamesHidingMount else { return false }
     let isSameClass = known.cause.failureClass == cause.failureClass
     return switch ground {
-    case .ownCode, .initScript: known.isOfFile
+    case .ownCode, .initScript: known.isFromPatternFile
     case .projectFiles, .projectLine, .setup, .variable, .portHolder:
       known.ground == .causeFile && isSameClass
     case .failedCommand:

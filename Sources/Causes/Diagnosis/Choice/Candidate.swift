@@ -64,7 +64,7 @@ package struct Candidate {
   var needsIncident: Bool { link != .observed && !provesFault }
 
   /// Whether a rule or a cause file proposes it.
-  var isOfFile: Bool {
+  var isFromPatternFile: Bool {
     [.causeFile, .ruleWithFix, .failureClass, .crash, .possible].contains(ground)
   }
 

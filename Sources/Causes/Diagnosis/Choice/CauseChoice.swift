@@ -45,12 +45,14 @@ struct CauseChoice {
       guard let other = lower.first(where: { rule.holds(own, $0) }) else { continue }
       return passedOver.append((own, "it gives way to \(other.cause.id): \(rule.reason)"))
     }
-    if let earlier = rivals.first(where: { own.isOfFile && $0.isOfFile && $0.leads(to: own) }) {
+    if let earlier = rivals.first(where: {
+      own.isFromPatternFile && $0.isFromPatternFile && $0.leads(to: own)
+    }) {
       passedOver.append((own, "it follows from \(earlier.cause.id)"))
     } else if let better = chosen.first(where: { Self.compete($0, own) && $0.accounts(for: own) }) {
       passedOver.append((own, "\(better.cause.id) [\(better.ground.rawValue)] replaces it"))
     } else {
-      chosen.append(own.completed(by: rivals.filter(own.isOfSameError)))
+      chosen.append(own.completed(by: rivals.filter(own.hasSameError)))
     }
   }
 
@@ -60,7 +62,7 @@ struct CauseChoice {
   /// open repair, any other remedy would start nodes or clients too early.
   private static func compete(_ one: Candidate, _ other: Candidate) -> Bool {
     one.cause.incident == other.cause.incident || one.ground == .openRepair
-      || [one, other].allSatisfy { $0.isOfFile && $0.provesFault }
+      || [one, other].allSatisfy { $0.isFromPatternFile && $0.provesFault }
   }
 
   /// The risks of the candidates that were passed over, unless a cause says the same.
@@ -99,7 +101,7 @@ struct CauseChoice {
 
 extension Candidate {
   /// A failure without a line may be the same as any error of its incident.
-  fileprivate func isOfSameError(as other: Candidate) -> Bool {
+  fileprivate func hasSameError(as other: Candidate) -> Bool {
     error == nil || other.error == nil || error?.id == other.error?.id
   }
 
@@ -112,10 +114,10 @@ extension Candidate {
     // Every obstacle has to go before a start succeeds.
     if ground == .noContainer, other.ground == .noContainer { return false }
     guard cause.isAccepted || other.ground != .possible else { return false }
-    guard let consequences, other.isOfFile, other.text != nil else { return true }
-    if !isOfFile, consequences.contains(other.cause.id) { return true }
+    guard let consequences, other.isFromPatternFile, other.text != nil else { return true }
+    if !isFromPatternFile, consequences.contains(other.cause.id) { return true }
     if other.cause.isLastResort, !cause.isLastResort { return true }
-    guard other.cause.isAccepted else { return !isOfFile }
+    guard other.cause.isAccepted else { return !isFromPatternFile }
     let lines = other.complaints
     let hasOnlySameLines =
       !lines.isEmpty

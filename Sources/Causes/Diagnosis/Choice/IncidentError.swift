@@ -26,7 +26,9 @@ package struct IncidentError {
 extension IncidentError {
   /// The errors of an incident, the first-ranked first, each with what the cause files make of it.
   static func all(at root: String, in base: EvidenceBase, known: [Candidate]) -> [IncidentError] {
-    let own = known.filter { candidate in candidate.cause.incident == root && candidate.isOfFile }
+    let own = known.filter { candidate in
+      candidate.cause.incident == root && candidate.isFromPatternFile
+    }
     let lines = [base.decisive[root]] + own.map(\.error) + (base.otherErrors[root] ?? [])
     return lines.distinct(by: \.?.id).enumerated().map { rank, line in
       // Without a line of the root, its first failure is all that its cause files say.

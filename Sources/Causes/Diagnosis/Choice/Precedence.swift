@@ -22,7 +22,7 @@ struct Precedence: Sendable {
     },
     Precedence(reason: "no build changes what a mount hides", grounds: [.oldImage, .dependency]) {
       own, other in
-      other.isOfHidingMount && (own.ground == .oldImage || own.isOfHidingMount)
+      other.blamesHidingMount && (own.ground == .oldImage || own.blamesHidingMount)
     },
     Precedence(reason: "the error has a repair of its own", grounds: [.change]) { own, other in
       other.isCertain || other.hasRepair(keeping: own)
@@ -42,7 +42,7 @@ struct Precedence: Sendable {
 }
 
 extension Candidate {
-  var isOfHidingMount: Bool { cause.id == "docker/mount-hides-files" }
+  var blamesHidingMount: Bool { cause.id == "docker/mount-hides-files" }
 
   /// Whether the settings or a second kind of evidence bear out what the error means.
   fileprivate var isCertain: Bool {
@@ -60,7 +60,8 @@ extension Candidate {
     let suspected = change.link == .named ? reversals.prefix(1) : reversals[...]
     // The repair for a line that the program rejects is its removal.
     let isRejected =
-      isOfFile && cause.failureClass == .settingInvalid && complaints.contains { $0.kind == .log }
+      isFromPatternFile && cause.failureClass == .settingInvalid
+      && complaints.contains { $0.kind == .log }
     return suspected.allSatisfy(\.removesAddition) && !isRejected
       && [.mismatch, .dependency, .initScript, .setup, .causeFile, .ruleWithFix].contains(ground)
   }

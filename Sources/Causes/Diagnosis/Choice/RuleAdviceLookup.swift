@@ -11,8 +11,8 @@ struct RuleAdviceLookup {
   func rule(for candidate: Candidate) -> RuleAdvice? {
     let cause = candidate.cause
     if let own = candidate.rule { return own }
-    let isOfRule = library.cause(cause.id)?.isOfRule == true || cause.group == .failureClass
-    if isOfRule, candidate.isOfFile {
+    let isFromRule = library.cause(cause.id)?.isFromRule == true || cause.group == .failureClass
+    if isFromRule, candidate.isFromPatternFile {
       let findings = candidate.text?.findings(cause.supporting) ?? []
       return findings.firstResult { RuleAdvice(values: $0.values, meaning: $0.proves) }
         ?? advice(for: candidate.error ?? base.decisive[cause.incident ?? ""])?.rule
@@ -48,7 +48,9 @@ struct RuleAdviceLookup {
 
   /// Whether a cause covers many different messages, and nothing in the stack narrows it down.
   private func isGeneral(_ candidate: Candidate) -> Bool {
-    guard candidate.isOfFile else { return candidate.hasGeneralAdvice || candidate.repair == nil }
+    guard candidate.isFromPatternFile else {
+      return candidate.hasGeneralAdvice || candidate.repair == nil
+    }
     guard let file = library.cause(candidate.cause.id) else { return false }
     return !candidate.isBackedByStack && (file.isGeneral || candidate.repair == nil)
   }

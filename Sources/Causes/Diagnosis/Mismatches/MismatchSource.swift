@@ -94,8 +94,9 @@ struct MismatchSource {
     guard isConcerned(mismatch) else { return nil }
     let line = base.decisive[mismatch.client]
     let showing = causes(showing: mismatch).map(\.cause)
-    let isOfItsClass = line?.failureClass.map(mismatch.kind.failureClasses.contains) ?? false
-    let hasOtherClass = line.map { !isOfItsClass && statesFault($0, besides: mismatch) } ?? false
+    let matchesFailureClass = line?.failureClass.map(mismatch.kind.failureClasses.contains) ?? false
+    let hasOtherClass =
+      line.map { !matchesFailureClass && statesFault($0, besides: mismatch) } ?? false
     // A server's own line on a refused login counts, whatever its client makes of the refusal.
     if hasOtherClass, showing.isEmpty || mismatch.kind.isOfAddress { return nil }
     // A cause that has a wrong setting of its own needs no other.
@@ -125,7 +126,7 @@ struct MismatchSource {
     {
       return .sameClassAndNamed
     }
-    if isNamed { return showing.isEmpty && !isOfItsClass ? .named : .sameClassAndNamed }
+    if isNamed { return showing.isEmpty && !matchesFailureClass ? .named : .sameClassAndNamed }
     // Work that has passed between the two services shows that the setting is not in use.
     if mismatch.kind.isOfAddress, let server = mismatch.server,
       base.servedClients[server]?.contains(mismatch.client) == true
@@ -212,11 +213,11 @@ struct MismatchSource {
     guard base.health.services[incident.root]?.isDown == false else { return false }
     if client?.incident == incident.root { return true }
     // Only the server's log shows a refused login, where the client keeps quiet about it.
-    let isOfOtherClient = base.mismatches.contains { other in
+    let concernsOtherClient = base.mismatches.contains { other in
       other.server == mismatch.server && other.kind == mismatch.kind
         && base.health.services[other.client]?.incident == incident.root
     }
-    return server?.incident == incident.root && client?.incident == nil && !isOfOtherClient
+    return server?.incident == incident.root && client?.incident == nil && !concernsOtherClient
       && mismatch.witness == nil
       && accepted.map(\.cause).contains {
         shows($0, mismatch) && $0.subjects.contains(.service(server?.status.name ?? ""))

@@ -29,7 +29,7 @@ struct CauseScorer {
     let cause = own.cause
     let findings = text.findings(own.supporting)
     // The cause of a rule or of a failure class takes its texts from its finding.
-    let isGeneral = cause.isOfRule || cause.group == .failureClass
+    let isGeneral = cause.isFromRule || cause.group == .failureClass
     let symptoms = Set(findings.filter(\.isSymptom).map(\.id))
     // A rival reads the same symptom in another way, with nearly as much evidence.
     let rivals = all.filter { other in

@@ -48,7 +48,7 @@ struct CountedEvidence {
   /// What orders two causes, the most important first; the greater one wins.
   var rank: [Int] {
     [
-      isAccepted ? 1 : 0, cause.isOfRule ? 1 : 0, count, Set(counted.map(\.kind)).count,
+      isAccepted ? 1 : 0, cause.isFromRule ? 1 : 0, count, Set(counted.map(\.kind)).count,
       isDecisive ? 1 : 0, supporting.count,
     ]
   }

@@ -39,10 +39,10 @@ extension EditKind {
 
   /// The kind of the setting changes that a cause file asks for.
   init(_ changes: [SettingChange], for cause: FoundCause) {
-    let isOfRoute = changes.allSatisfy { Self.routes.contains(where: $0.path.hasPrefix) }
+    let changesOnlyRoutes = changes.allSatisfy { Self.routes.contains(where: $0.path.hasPrefix) }
     if [.limitReached, .outOfMemory].contains(cause.failureClass) {
       self = .raisesLimit
-    } else if isOfRoute || cause.group == .weaviate {
+    } else if changesOnlyRoutes || cause.group == .weaviate {
       // The causes of Weaviate write only what its release demands of a node.
       self = .keepsTarget
     } else {

@@ -23,7 +23,7 @@ struct StackComparison {
   private let isDown: Bool
   private let hasPlace: Bool
   /// Whether the error is the engine's, for which localhost is the host.
-  private let isOfEngine: Bool
+  private let isEngineError: Bool
   /// Whether the health check is answered with 404.
   private let isCheckNotFound: Bool
   private let model: Stack
@@ -42,18 +42,20 @@ struct StackComparison {
     error = text.base.decisive[service.service]?.evidence.text ?? ""
     hasPlace = text.base.decisive[service.service]?.places.isEmpty == false
     isDown = text.base.health.services[service.service]?.isDown == true
-    isOfEngine = text.findings([StartFailure.other.id]).contains { $0.service == service.service }
+    isEngineError = text.findings([StartFailure.other.id]).contains {
+      $0.service == service.service
+    }
     isCheckNotFound = text.findings(["container/healthcheck-http-error"]).flatMap(\.samples)
       .contains { line in line.text.contains("404") }
     (model, projectFiles) = (evidence?.model ?? Stack(nil), evidence?.projectFiles ?? [])
   }
 
   private var name: String { service.isNamed ? service.service : "the service" }
-  private var isOfClass: Bool { cause.group == .failureClass }
+  private var isFailureClassCause: Bool { cause.group == .failureClass }
   /// Whether the advice is that for any failure of the class, and not that of a product's rule.
-  private var isGeneral: Bool { isOfClass && rule == nil }
+  private var isGeneral: Bool { isFailureClassCause && rule == nil }
   /// Whether the advice is general, or a rule says that its own rests on the same guess.
-  private var isUsualGuess: Bool { isGeneral || isOfClass && rule?.isUsualGuess == true }
+  private var isUsualGuess: Bool { isGeneral || isFailureClassCause && rule?.isUsualGuess == true }
 
   /// Whether the settings of the service are known, so that they can contradict a rule.
   var hasSettings: Bool { service.written != nil }
@@ -122,7 +124,7 @@ struct StackComparison {
   }
 
   private var ofRefusal: Outcome? {
-    if isOfEngine {
+    if isEngineError {
       return check(
         "ss -ltn", "this command shows whether the port that the engine needs is open on its host")
     }

@@ -112,7 +112,7 @@ package struct ProjectAdvice {
     let evidence = RemedyEvidence(stack: stack, findings: FindingSet(), containers: [container])
     let risk = RecreationRisk(project: project, evidence: evidence)
     var others = PendingChanges(of: container, in: project)
-    others.changes.removeAll { $0 == intended && !$0.isOfVolume }
+    others.changes.removeAll { $0 == intended && !$0.replacesVolume }
     remedy.obstacles =
       risk.obstacles(to: operations, edited: project).filter { $0.kind != .otherChanges }
       + others.obstacles.filter { $0.kind == .otherChanges }

@@ -49,16 +49,16 @@ struct Reach {
       let what = edit.changes[name, default: []].listed(max: 3)
       return Concern("\(subject), and the edit changes \(what) for it too.")
     }
-    let isOfCluster =
+    let concernsCluster =
       evidence.clusterNodes.contains(name) && evidence.clusterNodes.contains(where: evidence.isUp)
     if standing.isIdle {
       let text = "\(subject); this starts it."
-      if isOfCluster { return Concern(text, kind: .interruptsCluster) }
+      if concernsCluster { return Concern(text, kind: .interruptsCluster) }
       // A job that nobody has started may change data, and `OperationTable` knows only repeated ones.
       return standing == .stopped ? Concern(note: text) : Concern(text)
     }
     // `OperationTable` names what a cluster and a store lose.
-    guard !isOfCluster, !evidence.model.holdsState(name) else { return nil }
+    guard !concernsCluster, !evidence.model.holdsState(name) else { return nil }
     return Concern("\(subject); this interrupts its requests and jobs in progress.")
   }
 

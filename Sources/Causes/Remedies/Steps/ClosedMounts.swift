@@ -65,7 +65,7 @@ extension StepScope {
       return false
     }
     let folders = (found["data"] ?? []) + [service.dataFolder].compactMap { $0 }
-    return !mount.isOfHost || mount.contents == .data
+    return !mount.isBindMount || mount.contents == .data
       || mount.contents != .userFiles && folders.contains(mount.target)
   }
 
@@ -107,6 +107,6 @@ extension DeployedService.Mount {
   fileprivate var isChangeable: Bool {
     let parts = source.split(separator: "/")
     return !isReadOnly
-      && (!isOfHost || parts.first == "." && parts.count > 1 && !parts.contains(".."))
+      && (!isBindMount || parts.first == "." && parts.count > 1 && !parts.contains(".."))
   }
 }

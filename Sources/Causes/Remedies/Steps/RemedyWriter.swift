@@ -36,10 +36,10 @@ struct RemedyWriter {
     }
     if changes.isEmpty { steps = Self.keepingNewOwners(steps, scope.stack) }
     var title = text.filled(plan.title)
-    let isOfClass = score.group == .failureClass
+    let isFailureClassCause = score.group == .failureClass
     // Where the change cannot be named, the restart after it repairs nothing.
-    if isOfClass, steps.count < plan.steps.count { steps = [] }
-    if isOfClass, let first = steps.first, first.kind == .manual { title = first.action }
+    if isFailureClassCause, steps.count < plan.steps.count { steps = [] }
+    if isFailureClassCause, let first = steps.first, first.kind == .manual { title = first.action }
     let isComputed = steps.first.map { step in step.kind != .manual } ?? false || !changes.isEmpty
     steps = UnsavedData(text.base.stack).saved(steps, &changes)
     steps = Self.applyingDiffOnce(scope.values.apiKey?.prependingExport(to: steps, scope) ?? steps)
@@ -49,7 +49,7 @@ struct RemedyWriter {
     var remedy = Remedy(
       cause: score.id, title: title, danger: danger.isEmpty ? nil : danger,
       steps: steps, changes: changes)
-    if !isComputed { remedy.source = isOfClass ? .failureClass : .cause }
+    if !isComputed { remedy.source = isFailureClassCause ? .failureClass : .cause }
     remedy.servicesInMemory = text.base.stack.services.filter(\.dataLoss.isInMemory).map(\.service)
     return remedy
   }

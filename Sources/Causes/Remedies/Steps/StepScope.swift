@@ -96,7 +96,7 @@ package struct StepScope {
   /// `/etc/nginx/conf.d/default.conf`.
   private func mount(_ name: String, of service: DeployedService) -> String? {
     if name == "file-source" {
-      let binds = service.mounts.filter(\.isOfHost)
+      let binds = service.mounts.filter(\.isBindMount)
       let named = binds.first { found["path"]?.contains($0.target) == true }
       let likeFile = binds.first { ($0.target.split(separator: "/").last ?? "").contains(".") }
       return (named ?? likeFile)?.source
@@ -106,7 +106,7 @@ package struct StepScope {
     case "mount-target": return mount.target
     case "mount-read-only": return mount.isReadOnly && found["path"] != nil ? mount.target : nil
     case "mount-source": return mount.source
-    case "mount-folder": return mount.isOfHost ? mount.source : nil
+    case "mount-folder": return mount.isBindMount ? mount.source : nil
     case "mount-data": return isData(mount, of: service) ? mount.target : nil
     default: return nil
     }

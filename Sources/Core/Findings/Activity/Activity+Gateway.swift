@@ -4,7 +4,7 @@ extension Activity {
     let cells = (failureCells?.all ?? []).filter { cell in
       outage.overlaps(cell.failures.first.time, cell.failures.last.time, within: 0)
     }
-    let ofGateway = cells.filter { cell in ResponseKind(status: cell.status).isOfGateway }
+    let ofGateway = cells.filter { cell in ResponseKind(status: cell.status).isGatewayError }
     return 2 * ofGateway.reduce(0) { count, cell in count + cell.failures.count }
       > outage.failures.count
   }

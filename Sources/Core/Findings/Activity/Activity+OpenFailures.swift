@@ -19,7 +19,7 @@ extension Activity {
       guard refusals.beforeFailure >= Self.minUsualAnswers, refusals.sinceFailure > 0,
         refusals.beforeFailure > route.failures.kept.first?.first.successes ?? 0,
         // A login or a limit turns a request away before it reaches the code that failed.
-        refusals.kind == .otherRefusal || ending?.kind.isOfGateway == true
+        refusals.kind == .otherRefusal || ending?.kind.isGatewayError == true
       else { return false }
       let hasAlternated = refusals.count > refusals.beforeFailure + refusals.sinceFailure
       return !hasAlternated || refusals.sinceFailure >= Self.minUsualAnswers

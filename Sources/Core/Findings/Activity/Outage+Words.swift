@@ -53,7 +53,7 @@ extension Outage {
     case .stalled where service != front: return "\(be) holding up the \(unit)s of \(front)"
     case .stalled where measure == .skipped: return "\(be) stalled: each run \(be) skipped"
     case .stalled: return "\(be) stalled with unfinished \(unit)s"
-    case .failed where isOfRefusals:
+    case .failed where consistsOfRefusals:
       let served = route.map { "\($0), which it" } ?? "routes that it"
       let statuses = refusalStatuses.sorted().map(String.init).joined(separator: " or ")
       return "\(isOpen ? "answers" : "answered") \(statuses) to \(served) served before"
@@ -89,7 +89,7 @@ extension Incident {
     case .logged: outage.newLine(of: root)
     case .restarted where isRestarted: "probably failed, but the remaining logs do not show why"
     case .restarted: "has just restarted, and no \(outage.unit) has confirmed its recovery yet"
-    case .failedRequests where outage.isOfRefusals: outage.state(of: root)
+    case .failedRequests where outage.consistsOfRefusals: outage.state(of: root)
     case .failedRequests: "failed \(outage.unit)s without logging a reason"
     case .waited, .unknown: outage.state(of: root)
     }

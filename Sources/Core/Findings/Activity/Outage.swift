@@ -86,10 +86,10 @@ package struct Outage: Equatable, Sendable {
   package var first: Timestamp? { failures.first.time }
   package var last: Timestamp? { failures.last.time }
   /// Whether clients wait for an answer, so that no error need show it.
-  package var isOfWaiting: Bool { kind != .failed || measure == .abandoned }
-  package var isOfRefusals: Bool { !refusalStatuses.isEmpty }
+  package var keepsClientsWaiting: Bool { kind != .failed || measure == .abandoned }
+  package var consistsOfRefusals: Bool { !refusalStatuses.isEmpty }
   /// Whether the period itself is the symptom, since no line need have an error.
-  package var isSilent: Bool { isOfWaiting || isOfRefusals }
+  package var isSilent: Bool { keepsClientsWaiting || consistsOfRefusals }
 
   /// Whether work shows it, and not only error lines.
   package var countsRequests: Bool { measure != .errorLines }

@@ -28,7 +28,7 @@ package enum ResponseKind: Sendable {
   }
 
   /// Whether a proxy answers so in place of its server, whatever the route.
-  package var isOfGateway: Bool { self == .badGateway || self == .gatewayTimeout }
+  package var isGatewayError: Bool { self == .badGateway || self == .gatewayTimeout }
   /// Whether a client or a proxy stopped waiting for the server.
   package var isUnanswered: Bool { self == .abandoned || self == .gatewayTimeout }
   package var isTimeout: Bool { isUnanswered || self == .requestTimeout }

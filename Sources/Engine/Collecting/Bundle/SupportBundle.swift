@@ -179,7 +179,7 @@ package struct SupportBundle {
     let names = members.map(\.name)
     var chosen = whole
     chosen.briefing.excerpts = whole.briefing.fitted(to: Briefing.defaultBudget).filter { excerpt in
-      excerpt.isOfFile && !names.contains(excerpt.title)
+      excerpt.quotesFile && !names.contains(excerpt.title)
     }
     guard !chosen.briefing.excerpts.isEmpty, let index = names.firstIndex(of: Workspace.name),
       var workspace = Workspace(json: members[index].bytes)

@@ -56,7 +56,7 @@ struct Deviations {
   private func isNewRefusal(_ line: TailLine) -> Bool {
     guard line.response == .notFound, let path = line.exactPath else {
       // A proxy answers so while its server starts; the health table judges these by their runs.
-      return line.response?.isOfGateway != true
+      return line.response?.isGatewayError != true
     }
     return good.behaviour.servedPaths.contains(path)
   }

@@ -38,7 +38,8 @@ extension SetupSurvey {
     let (own, messages) = (Set(self.sources(of: service)), Self.messages(in: log))
     return unknown.compactMap { wrong, wording in
       let search = NameSearch(
-        files: files.filter { path, _ in !wording.isOfOwnCode || own.contains(path) }, log: messages
+        files: files.filter { path, _ in !wording.isLimitedToOwnCode || own.contains(path) },
+        log: messages
       )
       let given = givenNames(wording, for: service) ?? []
       guard let right = search.intendedName(for: wrong, wording, given: given) else { return nil }

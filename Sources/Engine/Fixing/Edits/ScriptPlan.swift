@@ -73,8 +73,8 @@ package struct ScriptPlan: Equatable {
       throw FixFailure(reason: redactor.redact(reason), kind: .notApplied)
     }
     // A script is the only way to steps that `--apply` cannot run, and to start a whole cluster.
-    let isOfCluster = remedy.operations.allSatisfy { $0.service.product == "weaviate" }
-    let isAgreed = !remedy.isApplicable || isOfCluster || diagnosis.permits(remedy)
+    let concernsCluster = remedy.operations.allSatisfy { $0.service.product == "weaviate" }
+    let isAgreed = !remedy.isApplicable || concernsCluster || diagnosis.permits(remedy)
     let needsAnswer = !isAgreed || remedy.effect.kind == .irreversible
     let replicas = remedy.operations.filter(\.isRolling).map { operation in
       RemedyEffect.Concern(stoppingReplicasOf: operation.service.service).text

@@ -102,8 +102,9 @@ extension FixDiagnosis {
   package func nextRemedy(where isNew: (Remedy) -> Bool = { _ in true }) -> Int? {
     let all = assessment.remedies
     let open = leadingRemedies.filter { index in
-      let isOfCluster = all[index].isClusterRepair && !untrusted.contains(all[index].cause)
-      return (isOfCluster || canApply(remedy: index)) && isNew(all[index])
+      let isTrustedClusterRepair =
+        all[index].isClusterRepair && !untrusted.contains(all[index].cause)
+      return (isTrustedClusterRepair || canApply(remedy: index)) && isNew(all[index])
     }
     // The other incidents may follow from a broken cluster, or else from a change.
     if let first = open.first, all[first].effect.kind == .movesData { return first }

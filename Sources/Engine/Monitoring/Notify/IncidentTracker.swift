@@ -40,7 +40,7 @@ struct IncidentTracker {
     /// The last time at which its project was being deployed.
     var lastChange = -Double.infinity
     /// The beginnings of its last failures outside of deployments.
-    var outbreaks: [Double] = []
+    var recentFailureTimes: [Double] = []
     /// The longest time for which these containers were well and then failed again.
     var longestPause = 0.0
   }
@@ -53,15 +53,15 @@ struct IncidentTracker {
   private let settleTime: Double
 
   /// A fault that ends too soon for a message gets one when it comes for the third time.
-  private static let maxOutbreaks = 3
+  private static let maxRecentFailures = 3
   private static let maxCauses = 4
 
   /// How long a fault may last during a deployment, and a service may be stopped.
-  private var patience: Double { 10 * settleTime }
+  private var deploymentGracePeriod: Double { 10 * settleTime }
   /// How long a cause has to stay the same: a crash may be seen before its last lines.
   private var steadyTime: Double { settleTime / 6 }
   /// How long a service is remembered after its trouble, or after it was removed.
-  private var memory: Double { max(3600, 2 * patience) }
+  private var memory: Double { max(3600, 2 * deploymentGracePeriod) }
 
   /// Goes on from the incidents that an earlier watch has announced.
   init(
@@ -113,7 +113,8 @@ struct IncidentTracker {
     }
     announced[name, default: []].append(trouble.cause)
     guard openings[name] == nil || !trouble.cause.isEmpty else { return }
-    let since = openings[name]?.since ?? history.failingSince ?? history.outbreaks.first ?? now
+    let since =
+      openings[name]?.since ?? history.failingSince ?? history.recentFailureTimes.first ?? now
     openings[name] = Opening(summary: trouble.summary, since: since)
   }
 
@@ -121,7 +122,8 @@ struct IncidentTracker {
   private func recovered(among names: [String], _ now: Double) -> [String] {
     let mending = names.filter { histories[$0]?.failingSince == nil }
     let ended = mending.filter { hasRecovered($0, now) }
-    return ended == mending || ended.contains { hasRecovered($0, now - patience) } ? ended : []
+    return ended == mending || ended.contains { hasRecovered($0, now - deploymentGracePeriod) }
+      ? ended : []
   }
 
   private mutating func close(_ names: [String], in project: String, _ condition: StackCondition)
@@ -138,7 +140,7 @@ struct IncidentTracker {
     for name in names {
       histories[name]?.pastCauses = announced.removeValue(forKey: name) ?? []
       histories[name]?.latest = nil
-      histories[name]?.outbreaks = []
+      histories[name]?.recentFailureTimes = []
     }
     return Recovery(
       project: project, services: names, ended: known.map(\.summary),
@@ -151,7 +153,7 @@ struct IncidentTracker {
     if service.isChanging { history.lastChange = now }
     if history.containers != service.containers {
       // Reset the failure history after the containers were recreated.
-      (history.containers, history.outbreaks) = (service.containers, [])
+      (history.containers, history.recentFailureTimes) = (service.containers, [])
       (history.longestPause, history.wellSince) = (0, nil)
     }
     guard let trouble = service.trouble else {
@@ -165,10 +167,10 @@ struct IncidentTracker {
       if let wellSince = history.wellSince {
         history.longestPause = max(history.longestPause, now - wellSince)
       }
-      let recent = history.outbreaks.filter { now - $0 <= memory }
+      let recent = history.recentFailureTimes.filter { now - $0 <= memory }
       // A state between failing and well does not end an outbreak.
       if history.wellSince != nil || recent.isEmpty {
-        history.outbreaks = (recent + [now]).suffix(Self.maxOutbreaks)
+        history.recentFailureTimes = (recent + [now]).suffix(Self.maxRecentFailures)
       }
     }
     history.lastFailure = now
@@ -185,9 +187,10 @@ struct IncidentTracker {
     let isCalm = !trouble.isStop && now - history.lastChange >= settleTime
     // A fault is noticed some time after it began.
     let lasted = history.failingSince == nil ? 0 : max(failing, trouble.loggedSeconds)
-    let hasSettled = isCalm ? lasted >= settleTime : failing >= patience
+    let hasSettled = isCalm ? lasted >= settleTime : failing >= deploymentGracePeriod
     guard let causes else {
-      let isRecurring = !trouble.isStop && history.outbreaks.count >= Self.maxOutbreaks
+      let isRecurring =
+        !trouble.isStop && history.recentFailureTimes.count >= Self.maxRecentFailures
       let isSteady = now - since >= steadyTime || failing >= 2 * settleTime
       return (hasSettled || isRecurring) && isSteady ? trouble : nil
     }

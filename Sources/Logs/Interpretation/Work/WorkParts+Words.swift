@@ -73,12 +73,12 @@ extension WorkParts {
           hasPlaceForStatus = true
           continue
         }
-        let isOfNoun = before == .noun && (isAfterBlank || name != nil && method != nil)
+        let followsNoun = before == .noun && (isAfterBlank || name != nil && method != nil)
         if before == .path {
           (status, previous) = (number, .status)
         } else if before == .announcement, Self.isUsual(number) {
           possibleStatus = possibleStatus ?? number
-        } else if Self.isUsual(number), !isOfNoun, unnamed == nil || method == nil,
+        } else if Self.isUsual(number), !followsNoun, unnamed == nil || method == nil,
           !line.hasPrefix("[", at: end - 4) || !line.byte(end - 5).isLetter
         {
           unnamed = (number, method == nil)

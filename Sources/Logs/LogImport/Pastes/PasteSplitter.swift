@@ -188,14 +188,14 @@ struct PasteSplitter {
   private mutating func command(in line: ByteText) -> Substring? {
     if isSectionEmpty, fence != nil || sectionNumber == 0, line.hasPrefix("docker") {
       let bare = line.string(limit: Self.maxCommandBytes)[...]
-      if ShellCommand(bare).isOfEngine { return bare }
+      if ShellCommand(bare).isEngineCommand { return bare }
     }
     guard let prompt = ShellPrompt(line) else { return nil }
     if !prompt.isDistinct {
       let command = ShellCommand(prompt.command)
       let isInSession = hasDistinctPrompts == false || style.kind == .job
       let isTyped =
-        command.isOfEngine
+        command.isEngineCommand
         ? hasDistinctPrompts != true || !section.isVerbatim
         : isInSession && (command.isKnown || !section.isVerbatim || prompt.command.isEmpty)
           || isSectionEmpty && !section.isVerbatim && style.kind != .plain
@@ -266,8 +266,8 @@ struct PasteSplitter {
       // After the pull of `docker run` or the progress of `compose run` comes program output.
       return isLog || section.expectsStatus && style.kind == .compose ? .log : .text
     case .code, .messages:
-      let isOfCompose = line.hasPrefix("ERROR: ") || line.hasPrefix("WARNING: ")
-      if PasteLine.isLog(line), section.content == .code || !isOfCompose {
+      let isComposeMessage = line.hasPrefix("ERROR: ") || line.hasPrefix("WARNING: ")
+      if PasteLine.isLog(line), section.content == .code || !isComposeMessage {
         section.content = .log
         return .log
       }

@@ -102,7 +102,8 @@ package struct PasteStyle: Equatable, Sendable {
 
   /// Whether there is a prompt such as `me@box:~/shop$`, or a `docker ps` table beside other text.
   private static func isSession(_ lines: [ByteText]) -> Bool {
-    if lines[0].hasPrefix("docker"), ShellCommand(lines[0].string(limit: 2000)[...]).isOfEngine {
+    if lines[0].hasPrefix("docker"), ShellCommand(lines[0].string(limit: 2000)[...]).isEngineCommand
+    {
       return true
     }
     return lines.indices.contains { index in
@@ -117,7 +118,8 @@ package struct PasteStyle: Equatable, Sendable {
       // The error messages of images suggest `$ docker run …`.
       let isSuggestion = command.output.content == .log && command.output.expectsStatus
       return prompt.isDistinct
-        || command.isOfEngine && (index == 0 || !isSuggestion || command.output.expectsPrefixes)
+        || command.isEngineCommand
+          && (index == 0 || !isSuggestion || command.output.expectsPrefixes)
     }
   }
 

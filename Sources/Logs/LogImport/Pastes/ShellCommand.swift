@@ -8,7 +8,7 @@ import LogStream
 struct ShellCommand {
   private(set) var output = PasteSection(content: .log)
   /// Whether it runs a known command of docker, podman, nerdctl or kubectl.
-  private(set) var isOfEngine = false
+  private(set) var isEngineCommand = false
   /// Whether the program is known at all.
   private(set) var isKnown = false
   /// Whether it runs more than one program, one after the other.
@@ -39,7 +39,7 @@ struct ShellCommand {
     let outputs = commands.compactMap(Self.engineOutput)
     let logs = outputs.filter { $0.content == .log }
     if let last = logs.last ?? outputs.last {
-      (output, isOfEngine, isKnown) = (last, true, true)
+      (output, isEngineCommand, isKnown) = (last, true, true)
       if outputs.count > 1 { output.isVerbatim = false }
       if Set(logs.map(\.container)).count > 1 { output.container = nil }
       output.expectsPrefixes = outputs.contains(where: \.expectsPrefixes)

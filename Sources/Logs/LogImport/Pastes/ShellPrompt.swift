@@ -67,7 +67,7 @@ struct ShellPrompt {
     let words = text.split(separator: " ", maxSplits: maxPromptWords + 1).prefix(maxPromptWords + 1)
     guard let index = words.firstIndex(where: { $0 == "sudo" || ShellCommand.isEngine($0) }),
       index > 0, words[index - 1].last.map(marks.contains) == true || words[0] == "➜",
-      !words[0].hasPrefix("##"), ShellCommand(text[words[index].startIndex...]).isOfEngine
+      !words[0].hasPrefix("##"), ShellCommand(text[words[index].startIndex...]).isEngineCommand
     else { return nil }
     return words[index].startIndex
   }

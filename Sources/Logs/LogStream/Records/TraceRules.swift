@@ -54,7 +54,7 @@ package enum TraceRules {
     if record.heldLines == 0, isNativeFrame(line, indent), isNativeAbort(record) {
       return .continues(record.state)
     }
-    if isOfNPM(line), isOfNPM(record.firstLine) { return .continues(.none) }
+    if hasNPMPrefix(line), hasNPMPrefix(record.firstLine) { return .continues(.none) }
     if line.hasPrefix("npm notice"), record.firstLine.hasPrefix("npm notice") {
       return .continues(.none)
     }
@@ -92,8 +92,8 @@ package enum TraceRules {
       if record.heldLines > 0, opening(line) == .exception { return .continues(.frames) }
       return record.lineCount <= 2 && record.heldLines == 0 ? .continues(.node) : .starts
     case .php:
-      let isOfMonolog = line.hasPrefix("[previous exception]") || line.hasPrefix("\"}")
-      return isPHP(line) || isOfMonolog ? .continues(.php) : .starts
+      let isMonologLine = line.hasPrefix("[previous exception]") || line.hasPrefix("\"}")
+      return isPHP(line) || isMonologLine ? .continues(.php) : .starts
     case .rust:
       if line.hasPrefix("stack backtrace:") || line.hasPrefix("note: ") { return .continues(.rust) }
       return record.lineCount == 1 ? .continues(.rust) : .starts
@@ -265,7 +265,7 @@ package enum TraceRules {
   }
 
   /// Whether a line has the mark that npm repeats on each line of an error.
-  private static func isOfNPM(_ line: ByteText) -> Bool {
+  private static func hasNPMPrefix(_ line: ByteText) -> Bool {
     line.hasPrefix("npm error") || line.hasPrefix("npm ERR!")
   }
 

@@ -85,7 +85,8 @@ package struct AdvisingRule: Sendable {
     case .program(let products) where products.contains(product): weight = Weight.ownProduct
     case .program(let products):
       // The advice for another product than the one that runs does harm.
-      guard products.isEmpty, !Self.isOfLanguage(hit), Self.isDistinctive(hit, among: hits) else {
+      guard products.isEmpty, !Self.isLanguageError(hit), Self.isDistinctive(hit, among: hits)
+      else {
         return nil
       }
       weight = Self.isSigned(line, by: product) ? Weight.anyProgram : Weight.hint
@@ -147,7 +148,7 @@ package struct AdvisingRule: Sendable {
   }
 
   /// Whether it is an error of the language itself, in which nothing names the product.
-  private static func isOfLanguage(_ hit: RuleIndex.MessageHit) -> Bool {
+  private static func isLanguageError(_ hit: RuleIndex.MessageHit) -> Bool {
     let text = hit.template.text.lowercased()
     return languageWords.contains(where: text.containsBytes) && !text.contains(hit.rule.product)
   }

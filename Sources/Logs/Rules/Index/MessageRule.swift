@@ -22,7 +22,7 @@ struct MessageRule: Sendable {
   private static let minPhraseLength = 8
 
   init(_ rule: Rule) {
-    let mark = Self.neededMark(rule.role, isOfListener: rule.failureClass == .listensElsewhere)
+    let mark = Self.neededMark(rule.role, isListenerRule: rule.failureClass == .listensElsewhere)
     literals = rule.match.map { template in Self.literal(among: template.literals, mark) }
     whole = Lazy { rule }
   }
@@ -30,8 +30,8 @@ struct MessageRule: Sendable {
   /// Takes a built-in rule, which `read` reads on first use.
   init(_ packed: PackedYAML, read: @escaping @Sendable (YAMLNode) -> Rule?) {
     let role = packed["role"]?.node.text.flatMap(Rule.Role.init) ?? .failure
-    let isOfListener = packed["class"]?.node.text == FailureClass.listensElsewhere.rawValue
-    let mark = Self.neededMark(role, isOfListener: isOfListener)
+    let isListenerRule = packed["class"]?.node.text == FailureClass.listensElsewhere.rawValue
+    let mark = Self.neededMark(role, isListenerRule: isListenerRule)
     literals = (packed["match"]?.node.texts ?? []).map { text in
       Self.literal(among: Template.looseLiterals(of: text), mark)
     }
@@ -50,11 +50,11 @@ struct MessageRule: Sendable {
   }
 
   /// The mark by which a rule's lines must be kept; nil where they only qualify other lines.
-  private static func neededMark(_ role: Rule.Role, isOfListener: Bool) -> Keywords.Mark? {
+  private static func neededMark(_ role: Rule.Role, isListenerRule: Bool) -> Keywords.Mark? {
     switch role {
     case .givenUp: .failure
     // `Listening on 127.0.0.1` is classified among the ready lines.
-    case .failure: isOfListener ? nil : .failure
+    case .failure: isListenerRule ? nil : .failure
     case .ready: .ready
     default: nil
     }

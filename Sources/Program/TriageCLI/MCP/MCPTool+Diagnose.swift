@@ -112,7 +112,7 @@ extension MCPTool {
     let attempts = stride(from: 3 * tokens, to: 0, by: -400).lazy.map { bytes in
       briefing.fitted(to: bytes).map { excerpt in
         ToolAnswer.Section(
-          title: excerpt.isOfFile ? "\(excerpt.title) (\(excerpt.reason))" : excerpt.title,
+          title: excerpt.quotesFile ? "\(excerpt.title) (\(excerpt.reason))" : excerpt.title,
           items: excerpt.numberedLines, more: "logtriage --format prompt prints more")
       }
     }

@@ -15,7 +15,7 @@ extension Fault {
     let followsEdits = cause.failureClass?.commonlyFollowsAnEdit == true
     let isLead = { [self] (change: RecentChange) in
       let isRuledOut = cause.confidence == .confirmed && change.hasLasted
-      return change.matchesError == true || change.isOfImage || showsLine(of: change)
+      return change.matchesError == true || change.changesImage || showsLine(of: change)
         || followsEdits && !isRuledOut
     }
     coincidences = changes.filter { !isLead($0) }

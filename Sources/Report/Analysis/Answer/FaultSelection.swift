@@ -183,9 +183,9 @@ struct FaultSelection {
       !fault.quotes.isEmpty || cause.failureClass == .portTaken && isPlain
       || incident.flatMap { statuses[$0.root]?.faultTitle } == cause.title
     // The output of Compose is no service, and has no state.
-    let isOfOutput = cause.isComposeState && cause.service == nil
+    let isFromComposeOutput = cause.isComposeState && cause.service == nil
     let states =
-      isOfOutput
+      isFromComposeOutput
       ? []
       : incident.map { incident in
         let facts = IncidentFacts(incident, name: name, statuses: statuses)

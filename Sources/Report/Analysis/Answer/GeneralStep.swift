@@ -88,8 +88,9 @@ struct GeneralStep {
     }
     if let code = fault.code {
       let line = code.text == nil ? code.location : "that line"
-      let isOfBuild = fault.cause?.id == "compose/build-failed"
-      let role = isOfBuild ? "which the error names" : "where the application ran into the error"
+      let isBuildFailure = fault.cause?.id == "compose/build-failed"
+      let role =
+        isBuildFailure ? "which the error names" : "where the application ran into the error"
       return Self.next("Start at \(line), \(role).")
     }
     guard let quote = fault.quotes.first else { return nil }

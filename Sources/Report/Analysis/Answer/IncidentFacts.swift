@@ -80,7 +80,7 @@ struct IncidentFacts {
     if others.contains(where: { statuses[$0]?.basis == .guessedLink }) {
       return "Also failing: \(list)"
     }
-    if incident.outage?.isOfWaiting == true {
+    if incident.outage?.keepsClientsWaiting == true {
       return "\(list) \(others.count == 1 ? "waits" : "wait") for \(incident.root)"
     }
     return "\(list) \(others.count == 1 ? "fails" : "fail") because of \(incident.root)"

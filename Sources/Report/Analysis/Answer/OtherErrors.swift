@@ -41,14 +41,14 @@ struct OtherErrors {
       return !endedWithIncident(entry)
         && (!entry.isWarning || entry.extent.count >= Self.minWarnings)
     }
-    guard !entry.isWarning, entry.status == .current || !isOfPastIncident(entry) else {
+    guard !entry.isWarning, entry.status == .current || !belongsToPastIncident(entry) else {
       return false
     }
     let shown = faults[0].errors.first
     if let shown, entry.id != nil, entry.service == shown.service {
       return entry.extent.last.record > shown.extent.first.record
         || entry.status == .current && entry.extent.last.time != nil
-          && entry.isOfSameTime(as: shown)
+          && entry.endedDuring(shown)
     }
     guard entry.status != .current else { return true }
     guard let start = shown?.extent.first.time ?? report.assessment.incidents.first?.since,
@@ -58,7 +58,7 @@ struct OtherErrors {
   }
 
   /// Whether it came last in an incident that is over, or in a log that is gone.
-  private func isOfPastIncident(_ entry: ErrorList.Entry) -> Bool {
+  private func belongsToPastIncident(_ entry: ErrorList.Entry) -> Bool {
     guard let time = entry.extent.last.time else { return false }
     return entry.bursts.isEmpty && !entry.remembered.isEmpty
       || report.assessment.recovered.contains { incident in

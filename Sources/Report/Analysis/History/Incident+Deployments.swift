@@ -15,8 +15,8 @@ extension Incident {
       isConcerned(by: deployment, isAtEnd: after > before)
     else { return nil }
     let change = sighting?.change?.time
-    let isOfSameChange = change != nil && change == other.sighting?.change?.time
-    let limit = isOfSameChange ? HealthPolicy.repairDelay : Self.maxOnsetDelay
+    let hasSameChange = change != nil && change == other.sighting?.change?.time
+    let limit = hasSameChange ? HealthPolicy.repairDelay : Self.maxOnsetDelay
     return before <= limit && after <= Sighting.tolerance ? max(before, after) : nil
   }
 

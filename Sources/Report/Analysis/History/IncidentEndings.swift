@@ -93,11 +93,11 @@ struct IncidentEndings {
     let isLate =
       time.seconds(since: last) > Sighting.tolerance && incident.outage?.countsRequests == true
     // After a pause, a deployment belongs to the failures that begin with it.
-    let isOfNext = onsets.contains { onset in
+    let belongsToNextIncident = onsets.contains { onset in
       onset.seconds(since: last) > Self.minPause
         && onset.seconds(since: time) < time.seconds(since: last)
     }
-    return !isLate && !isOfNext && distance <= Self.startSeconds
+    return !isLate && !belongsToNextIncident && distance <= Self.startSeconds
       && distance <= time.seconds(since: first)
   }
 

@@ -48,8 +48,8 @@ enum IncidentErrors {
   private static func rank(of entry: ErrorList.Entry, in event: Story.Event) -> (Int, Int) {
     let isDecisive =
       entry.id != nil && entry.id == event.group?.id && entry.service == event.group?.service
-    let isOfRoot = entry.id != nil && entry.service == event.incident.root
-    let merit = [isDecisive, !entry.isWarning, isOfRoot].reduce(0) { sum, holds in
+    let isInRootService = entry.id != nil && entry.service == event.incident.root
+    let merit = [isDecisive, !entry.isWarning, isInRootService].reduce(0) { sum, holds in
       2 * sum + (holds ? 1 : 0)
     }
     return (merit, entry.extent.count)

@@ -118,7 +118,7 @@ struct PastIncidents {
         sighting.causeID != nil && stack.model.reach(of: outage.front).contains(sighting.service)
       return outage.front == sighting.front || (isReading || isBehindFront) && isUnexplained
         || isReading && isFeltByRoot(sighting, of: incidents[index])
-        || outage.isOfRefusals && sighting.change != nil
+        || outage.consistsOfRefusals && sighting.change != nil
     }
     return same.count == 1 ? same.first : nil
   }
@@ -237,7 +237,7 @@ extension Incident {
     } else if known.fact == nil, known.isChangeBlamed == true, isGuessed, let change = known.change
     {
       (root, cause.text, cause.isTitle) = (change.service, change.onset(of: change.service), false)
-    } else if let outage, outage.isOfRefusals, root == outage.front, !cause.isTitle,
+    } else if let outage, outage.consistsOfRefusals, root == outage.front, !cause.isTitle,
       known.fact == nil, seen.isChangeBlamed == true, seen.service != root
     {
       // The report still had the log in which the server behind the front refused them.
@@ -255,11 +255,14 @@ extension Incident {
   /// The cause that a report gave, unless the logs say more or it was about the repair.
   private func explanation(in seen: Sighting) -> Sighting.Fact? {
     guard let fact = seen.fact else {
-      let isOfClient = outage?.countsRequests == false && !cause.isTitle && seen.service != root
+      let wasSeenInClient =
+        outage?.countsRequests == false && !cause.isTitle && seen.service != root
       // The repair may have removed what showed the server, or its setting, behind a client's error.
-      let isOfServer = seen.loggedCause.map { $0.service ?? root != root && $0.isSpecific } ?? false
+      let hasCauseInServer =
+        seen.loggedCause.map { $0.service ?? root != root && $0.isSpecific } ?? false
       let isBareCrash = cause.id == Self.crashID && seen.service == root && seen.line != nil
-      return (isGuessed || isOfClient || isOfServer || isBareCrash) && sighting?.fact == nil
+      return (isGuessed || wasSeenInClient || hasCauseInServer || isBareCrash)
+        && sighting?.fact == nil
         ? seen.loggedCause : nil
     }
     // An edit that the first look did not find came after the onset.
@@ -275,8 +278,9 @@ extension Incident {
 
   /// Whether the logs show no reason, and its service was changed just before and has failed since.
   private func isUnexplained(after change: RecentChange) -> Bool {
-    let isSilent = basis == .unknown && outage?.isOfWaiting == false && change.service == root
-    return (isSilent || outage?.isOfRefusals == true) && change.isCleared != true
+    let isSilent =
+      basis == .unknown && outage?.keepsClientsWaiting == false && change.service == root
+    return (isSilent || outage?.consistsOfRefusals == true) && change.isCleared != true
       && change.isFormerInDoubt != true
       && (0...HealthPolicy.repairDelay).contains(delay(after: change))
   }

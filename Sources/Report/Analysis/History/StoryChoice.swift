@@ -188,7 +188,7 @@ struct StoryChoice {
     var counts: [Int: Int] = [:]
     for outage in [own] + event.deployments {
       let within = row.failedResponses.filter { responses in
-        (responses.status < 500) == outage.isOfRefusals
+        (responses.status < 500) == outage.consistsOfRefusals
           && outage.overlaps(responses.requests.first.time, responses.requests.last.time, within: 0)
       }
       if let status = within.first?.status, within.allSatisfy({ $0.status == status }) {

@@ -83,7 +83,7 @@ struct ErrorListing {
     entry.bursts = (ofReplicas.isEmpty ? [group] : ofReplicas).flatMap(\.bursts.kept)
     entry.instances = (ofReplicas.isEmpty ? [group] : ofReplicas).flatMap(\.instances)
     entry.isPartial = service.activity.lines.isCut
-    entry.isOfCompose = service.name == ServiceTimeline.composeName
+    entry.isFromCompose = service.name == ServiceTimeline.composeName
     entry.code = code.location(of: group.error, in: service.name)
     entry.isBackground = service.backgroundReason(of: group.key) != nil && status != .current
     let failed = entry.isWarning || entry.isBackground ? [] : service.work(failedBy: group)
@@ -102,13 +102,13 @@ struct ErrorListing {
     let isBanner =
       entry.isWarning && status == .minor && judged?.0.failureClass == nil
       && group.last.record < service.log.firstReady?.record ?? 0
-    let isOfOutage = health.past.contains { incident in
+    let belongsToOutage = health.past.contains { incident in
       incident.outage?.countsRequests == true
         && incident.outage?.overlaps(group.last.time, nil, within: HealthPolicy.sameEvent) == true
     }
     if [.current, .unconfirmed, .awaitingRetry].contains(status) || failsNow {
       entry.status = .current
-    } else if health.services[service.name]?.incident == nil, !isOfOutage,
+    } else if health.services[service.name]?.incident == nil, !belongsToOutage,
       health.services[service.name]?.status.state != .unknown || isUsualAtStart,
       status == .startup || isBanner || isUsualAtStart && Self.isOnlyAround(starts, group)
     {

@@ -121,7 +121,7 @@ struct RecentActivity {
     let entries = Dictionary(grouping: routes, by: \.text)
     let runs = routes.compactMap { route -> (count: Int, text: String)? in
       guard let burst = activity.openFailures(of: route) ?? route.openRefusals, isRecent(burst),
-        !isOfPastOutage(burst),
+        !belongsToPastOutage(burst),
         let ending = route.responses(ending: burst, where: { $0.outcome != .done }),
         ![.loginRequired, .notFound].contains(ending.kind)
       else { return nil }
@@ -164,7 +164,7 @@ struct RecentActivity {
     burst.last.time.flatMap { end?.seconds(since: $0) } ?? 0 <= Self.maxPause
   }
 
-  private func isOfPastOutage(_ burst: Burst) -> Bool {
+  private func belongsToPastOutage(_ burst: Burst) -> Bool {
     outages.contains { $0.status != .ongoing && $0.overlaps(burst.last.time, nil, within: 0) }
   }
 

@@ -39,7 +39,7 @@ struct AssessedFindings {
     all = FindingSet(revised.filter { !timelines.noise.contains($0) })
     let assessed = FindingSet(timelines.symptomOfFinding.map(\.finding))
     for finding in all.all where !assessed.contains(finding) {
-      if signatures.isEnded(finding) || isOfPastRun(finding) { ended.insert(finding) }
+      if signatures.isEnded(finding) || concernsPastRun(finding) { ended.insert(finding) }
     }
     for (finding, index) in timelines.symptomOfFinding {
       switch finding.service.flatMap({ health.services[$0]?.symptoms[index].status }) {
@@ -136,7 +136,7 @@ struct AssessedFindings {
   }
 
   /// Whether a finding is about an earlier run, such as an OOM kill of a container that runs again.
-  private func isOfPastRun(_ finding: Finding) -> Bool {
+  private func concernsPastRun(_ finding: Finding) -> Bool {
     guard finding.kind == .container, finding.severity == .error,
       let service = finding.service.flatMap({ health.services[$0] })
     else { return false }
@@ -186,7 +186,7 @@ struct AssessedFindings {
   /// Adds the findings that come from the health table itself, and chooses the decisive lines.
   private mutating func addFailures(_ places: ServicePlaces) {
     var failures: [String: ServiceFailure] = [:]
-    let waiting = health.incidents.filter { $0.outage?.isOfWaiting == true }
+    let waiting = health.incidents.filter { $0.outage?.keepsClientsWaiting == true }
     let isStopAFault =
       !timelines.evidence.isStopExpected || health.statuses.contains { $0.state == .blocked }
     for timeline in timelines.timelines {

@@ -67,8 +67,8 @@ struct FindingSymptoms {
     symptom.isIgnored = ignored.covers(finding)
     symptom.isSummary = !lines.isEmpty
     symptom.isPeriodic = lines.first?.isPeriodic ?? false
-    symptom.isOfRefusal = !isTrouble && lines.first?.isOfRefusal == true
-    symptom.isOfScan = !lines.isEmpty && lines.allSatisfy(\.isOfScan)
+    symptom.concernsRefusedRequest = !isTrouble && lines.first?.concernsRefusedRequest == true
+    symptom.isFromScanner = !lines.isEmpty && lines.allSatisfy(\.isFromScanner)
     symptom.isException = lines.first?.isException ?? false
     if lines.allSatisfy({ $0.betterCheck != nil }) {
       symptom.betterCheck = lines.first?.betterCheck

@@ -12,7 +12,7 @@ import Health
 /// in a service.
 struct IgnoreList {
   /// Whether `x-logtriage` has added to it.
-  let isOfComposeFile: Bool
+  let hasComposeFileEntries: Bool
   private let written: [String]
   /// What a sender's compose file lists, and the user has not accepted.
   private let unheeded: [String]
@@ -37,7 +37,7 @@ struct IgnoreList {
     }
     written = options + (heedsComposeFile ? ofFile : [])
     unheeded = heedsComposeFile ? [] : ofFile
-    isOfComposeFile = written.count > options.count
+    hasComposeFileEntries = written.count > options.count
     for entry in written {
       let parts = entry.split(separator: "@", maxSplits: 1).map(String.init)
       guard let id = parts.first else { continue }
@@ -114,7 +114,7 @@ struct IgnoreList {
     let counts = [(findings, "finding"), (lines, "log line")].filter { $0.0 > 0 }
       .map { $0.counting($1) }
     let what = counts.isEmpty ? "nothing" : counts.joined(separator: " and ")
-    let origin = isOfComposeFile ? " The compose file asks for that with x-logtriage." : ""
+    let origin = hasComposeFileEntries ? " The compose file asks for that with x-logtriage." : ""
     return "Ignored on request: \(what) (\(written.joined(separator: ", "))).\(origin)"
   }
 

@@ -1,4 +1,5 @@
 import Docker
+import Failures
 import Findings
 import Interpretation
 import LogStream

@@ -206,8 +206,8 @@ final class StackTimelines {
     { [model] kind, burst, service in
       guard var symptom = logs[service]?.symptom(of: kind, in: burst) else { return nil }
       let (text, known) = (symptom.text, symptom.failureClass)
-      let isOfConnection = known?.isAboutPeer == true || known == .tls
-      let hosts = addresses.services(in: text, acceptsBareNames: isOfConnection)
+      let isConnectionError = known?.isAboutPeer == true || known == .tls
+      let hosts = addresses.services(in: text, acceptsBareNames: isConnectionError)
       // A client library has the name of its server: `redis.exceptions.ResponseError: OOM`.
       let module = String(text.prefix(while: \.isLetter))
       let isLibrary = known != nil && text.hasPrefix(module + ".") && logs[module] != nil

@@ -53,8 +53,8 @@ struct DataRisks {
     let all = exposed.compactMap { data -> Remedy? in
       let id = prevention(of: data, in: diagnosis)?.score.id ?? Self.generalID
       let ofProduct = own.first { remedy in remedy.cause == id }
-      let isOfCluster = nodes.count > 1 && nodes.contains(data.service)
-      if isOfCluster || ofProduct?.isClusterRepair == true { return ofProduct }
+      let concernsCluster = nodes.count > 1 && nodes.contains(data.service)
+      if concernsCluster || ofProduct?.isClusterRepair == true { return ofProduct }
       return planner.safeguard(for: data, risk: id) ?? ofProduct
     }
     return all.distinct(by: \.title)

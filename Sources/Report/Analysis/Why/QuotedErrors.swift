@@ -89,10 +89,10 @@ struct QuotedErrors {
     else { return line }
     let isSamePeerError =
       own.failureClass == line.failureClass && line.failureClass?.isAboutPeer == true
-    let isOfPastIncident =
+    let belongsToPastIncident =
       line.evidence.errorKey?.matches(own.evidence.errorKey) == true
       && assessed.health.past.contains { past in past.overlaps(time, time) }
-    guard isSamePeerError || isOfPastIncident else { return line }
+    guard isSamePeerError || belongsToPastIncident else { return line }
     var result = line
     result.evidence = own.evidence
     return result

@@ -21,7 +21,7 @@ enum ViewOptions {
     let (incident, past) = (assessment.incidents.first, assessment.isBroken ? nil : largest)
     let (line, group) = (quote?.evidence ?? past?.outage?.line?.evidence, quote?.group)
     let hasOutage = (incident?.outage ?? past?.outage) != nil
-    if !hasOutage, let group, let id = group.id, group.extent.count > 1, !group.isOfCompose {
+    if !hasOutage, let group, let id = group.id, group.extent.count > 1, !group.isFromCompose {
       let service = assessment.services.count > 1 ? ["--service", group.service] : []
       let words = ownWords(of: group, among: report.errors.entries)
       return service + (words.map { ["--grep", $0] } ?? ["--where", "errorGroup=\(id)"]) + [

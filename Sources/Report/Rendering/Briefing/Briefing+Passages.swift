@@ -9,7 +9,7 @@ extension Briefing.Excerpt {
 
   /// A fitted excerpt as blocks: one for each run of a file's lines, which stay as they are, and one for a log.
   package var passages: [Passage] {
-    guard isOfFile else {
+    guard quotesFile else {
       let texts = runs.map { run in run.map(\.text) }
       return [Passage(heading: title, lines: Array(texts.joined(separator: ["[…]"])))]
     }
@@ -23,7 +23,7 @@ extension Briefing.Excerpt {
   /// A fitted excerpt as one block, in which the lines of a file have their numbers.
   package var numberedLines: [String] {
     let rows = runs.map { run in
-      run.map { line in isOfFile ? "\(line.number) | \(line.text)" : line.text }
+      run.map { line in quotesFile ? "\(line.number) | \(line.text)" : line.text }
     }
     return Array(rows.joined(separator: ["[…]"]))
   }
@@ -53,7 +53,7 @@ extension Document {
     guard let briefing else { return }
     let items = briefing.fitted(to: Self.excerptBytes).map { excerpt in
       let heading: Inline =
-        excerpt.isOfFile ? "\(code: excerpt.title): \(excerpt.reason)" : Inline(excerpt.title)
+        excerpt.quotesFile ? "\(code: excerpt.title): \(excerpt.reason)" : Inline(excerpt.title)
       return Item(heading, [.figure(ExcerptFigure(excerpt: excerpt))])
     }
     sections.append(

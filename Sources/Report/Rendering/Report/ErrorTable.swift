@@ -65,8 +65,8 @@ package struct ErrorTable {
   /// One sentence on the requests and jobs of the whole logs; nil without a container's log.
   var work: String? {
     // Of Compose's own output, only the lines that matter are kept as records.
-    let isOfCompose = list.services == 1 && list.entries.contains(where: \.isOfCompose)
-    guard list.records > 0, !isOfCompose else { return nil }
+    let isFromCompose = list.services == 1 && list.entries.contains(where: \.isFromCompose)
+    guard list.records > 0, !isFromCompose else { return nil }
     let period = Phrase.period(list.first, list.last).map { " (\($0))" } ?? ""
     let fronts = list.work.filter { $0.countedIn == nil }
     var parts = fronts.prefix(2).map { work in

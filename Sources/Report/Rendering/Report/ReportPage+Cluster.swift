@@ -34,7 +34,7 @@ extension ReportPage {
 
   /// What a quoted line of a node shows; alone, it often reads like routine.
   func meaning(of quote: Fault.Quote, in fault: Fault) -> String? {
-    guard isOfCluster(fault) else { return nil }
+    guard concernsCluster(fault) else { return nil }
     let supporting = findings.groups(fault.cause?.supporting ?? [])
     return supporting.first {
       $0.samples.contains { $0.line == quote.evidence.line && $0.text == quote.evidence.text }
@@ -43,7 +43,7 @@ extension ReportPage {
 
   /// The cause, the compose change, and where schema and shards are.
   func clusterBlocks(of fault: Fault) -> [Block] {
-    guard isOfCluster(fault), let cause = fault.cause else { return [] }
+    guard concernsCluster(fault), let cause = fault.cause else { return [] }
     let why = Prose.sentences(cause.explanation, fitting: 150)
     var items =
       fault.facts.contains(why) || why.isEmpty ? [] : [Item("\(Inline("Why:", .strong)) \(why)")]
@@ -62,13 +62,13 @@ extension ReportPage {
 
   /// The first rows of the table of collections.
   func leadingTable(of fault: Fault) -> Effect.Table? {
-    guard isOfCluster(fault), fault.cause != nil else { return nil }
+    guard concernsCluster(fault), fault.cause != nil else { return nil }
     return fault.effects.compactMap(\.table).first.map {
       Effect.Table(columns: $0.columns, rows: Array($0.rows.prefix(Self.maxRows)))
     }
   }
 
-  private func isOfCluster(_ fault: Fault) -> Bool {
+  private func concernsCluster(_ fault: Fault) -> Bool {
     report.cluster?.nodes.contains { $0.service == fault.services.first } == true
   }
 }

@@ -107,8 +107,8 @@ struct TerminalAnswer {
   private func evidence(of fault: Fault, on page: inout TerminalPage) {
     // Unless the cause is confirmed, the reader has to judge the line, so it gets more room.
     // So does an error of Docker, whose paths and names are in no log.
-    let isOfCommand = fault.cause?.isComposeState == true && fault.cause?.service == nil
-    let isShort = fault.cause?.confidence == .confirmed && !isOfCommand
+    let isCommandFailure = fault.cause?.isComposeState == true && fault.cause?.service == nil
+    let isShort = fault.cause?.confidence == .confirmed && !isCommandFailure
     for (index, quote) in fault.quotes.enumerated() {
       let frequency = quote.frequency.map { " (\($0))" } ?? ""
       page.location(

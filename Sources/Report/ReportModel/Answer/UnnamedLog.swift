@@ -9,7 +9,7 @@ package struct UnnamedLog {
   private let name: String?
   private let file: String?
   /// Whether the log is the output of a Docker command, which no container wrote.
-  private let isOfDocker: Bool
+  private let isDockerOutput: Bool
 
   private static let subject = "the container"
   /// The words after which a fact names a service; elsewhere the name may be an ordinary word.
@@ -23,7 +23,7 @@ package struct UnnamedLog {
     let file = services.count == 1 ? report.singleLogFile : nil
     name = services.first { service in service == "stdin" || file?.contains(service) == true }
     self.file = file
-    isOfDocker = report.assessment.causes.contains { [name] cause in
+    isDockerOutput = report.assessment.causes.contains { [name] cause in
       cause.isComposeState && cause.service == nil && cause.incident == name
     }
   }
@@ -31,7 +31,7 @@ package struct UnnamedLog {
   /// What stands for a service in a table or a chart.
   package func label(of service: String) -> String {
     guard service == name else { return service }
-    return isOfDocker ? "docker" : file ?? service
+    return isDockerOutput ? "docker" : file ?? service
   }
 
   /// Whether only the name of a file stands for a service.

@@ -57,7 +57,7 @@ struct CommandMismatches {
 
   /// Docker gives a list that is no JSON, such as `['npm', 'start']`, to a shell.
   static func invalidList(_ command: WrittenCommand) -> FileMismatch? {
-    guard !command.isOfCompose, let line = command.line, line.first == "[",
+    guard !command.isSetInComposeFile, let line = command.line, line.first == "[",
       let end = line.lastIndex(of: "]"),
       line.dropFirst().first != " " || line.contains(","), !line.hasPrefix("[["),
       line[end...].dropFirst().trimmingBlanks.first ?? "#" == "#"
@@ -79,7 +79,9 @@ struct CommandMismatches {
   /// YAML keeps the line break before a further indented line, where the shell then ends the command.
   private static func brokenLine(in command: WrittenCommand) -> FileMismatch? {
     let text = command.text
-    guard command.isOfCompose, command.usesShell, let script = command.line else { return nil }
+    guard command.isSetInComposeFile, command.usesShell, let script = command.line else {
+      return nil
+    }
     let starts = script.split(separator: "\n").dropFirst().map(\.trimmingBlanks).filter { line in
       line.hasPrefix("-")
     }
@@ -212,7 +214,7 @@ struct CommandMismatches {
     for host in ["127.0.0.1", "localhost"]
     where command.text.occurrences(of: host, in: command.lines).count == 1 {
       // The stack model has the addresses in a command of Compose.
-      guard !command.isOfCompose, Self.isListenAddress(host, among: command.tokens) else {
+      guard !command.isSetInComposeFile, Self.isListenAddress(host, among: command.tokens) else {
         return nil
       }
       return FileMismatch(

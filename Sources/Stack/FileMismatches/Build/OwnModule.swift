@@ -78,7 +78,7 @@ package struct OwnModule {
       )
       .corrected(
         "Name the module of the application at \(command.place().location)",
-        needsBuild: !command.isOfCompose)
+        needsBuild: !command.isSetInComposeFile)
     }
   }
 }

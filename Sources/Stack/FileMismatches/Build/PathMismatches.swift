@@ -181,7 +181,8 @@ struct PathMismatches {
       case let found = namesakes(of: path), found.count == 1, let command = process.commands.last
     else { return nil }
     let folder = ImagePath.parent(of: found[0])
-    let isUnset = image.state.last("WORKDIR") == nil && !command.isOfCompose && folder.isPlainName
+    let isUnset =
+      image.state.last("WORKDIR") == nil && !command.isSetInComposeFile && folder.isPlainName
     let edit =
       isUnset
       ? image.dockerfile.inserting(["WORKDIR " + folder], after: command.lines.lowerBound - 1) : nil

@@ -82,7 +82,7 @@ package enum LookupWording: String, CaseIterable, Codable, Sendable {
   package var isDotted: Bool { self["dotted"]?.text == "true" }
 
   /// Whether only the code of the failing service can define or use its names.
-  package var isOfOwnCode: Bool { self["own"]?.text == "true" }
+  package var isLimitedToOwnCode: Bool { self["own"]?.text == "true" }
 
   /// Whether a name is written as those of this kind are.
   package func admits(_ name: String) -> Bool { !isInCapitals || name == name.uppercased() }

@@ -47,12 +47,12 @@ struct SettingFamilies {
       return family.isEmpty && setting.source != connection.host.setting.source ? nil : 0
     }
     guard role != .enabled, !family.isEmpty, !taken.contains(family) else { return nil }
-    let isOfServer = Self.namesServer(family, of: connection)
-    if role == .database, setting.words.last == "NAME", !isOfServer { return nil }
+    let isServerSetting = Self.namesServer(family, of: connection)
+    if role == .database, setting.words.last == "NAME", !isServerSetting { return nil }
     // `KC_DB_USERNAME` belongs to `KC_DB_URL_HOST`, and `APP_PORT` not to `APP_DB_HOST`.
-    if own.starts(with: family), isOfServer { return own.count - family.count }
+    if own.starts(with: family), isServerSetting { return own.count - family.count }
     // `AWS_ACCESS_KEY_ID` is read by every client of S3, and `POSTGRES_USER` by many of PostgreSQL.
-    let isGeneral = family.count == 1 && isOfServer && role != .driver
+    let isGeneral = family.count == 1 && isServerSetting && role != .driver
     return isGeneral && (role == .accessKey || role == .secretKey || own.count <= 2) ? 10 : nil
   }
 

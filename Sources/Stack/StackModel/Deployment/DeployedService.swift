@@ -90,7 +90,7 @@ package struct DeployedService: Equatable, Sendable {
     }
 
     /// Whether the source is a host path, such as `./init.sql`, and not a volume name.
-    package var isOfHost: Bool {
+    package var isBindMount: Bool {
       source.contains("/") || source.hasPrefix(".") || source.hasPrefix("~")
     }
 

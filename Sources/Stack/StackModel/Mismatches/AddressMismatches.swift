@@ -23,7 +23,7 @@ struct AddressMismatches {
     if endpoint.host == "host.docker.internal" {
       let intended = IntendedServer(for: connection, of: client, in: stack)
       return wrongHost(
-        .hostGateway, intended?.isOfItsKind == true ? intended : nil, .possible,
+        .hostGateway, intended?.runsExpectedProduct == true ? intended : nil, .possible,
         "Docker Engine on Linux does not define this name")
     }
     return endpoint.isPlainName ? unknownHost : nil
@@ -66,11 +66,13 @@ struct AddressMismatches {
     else { return nil }
     // A service with a port of its own may hand the address to browsers, for which it is right.
     let isOwnUse =
-      intended.isOfItsKind && endpoint.scheme?.hasPrefix("http") != true || connection.isUpstream
+      intended.runsExpectedProduct && endpoint.scheme?.hasPrefix("http") != true
+      || connection.isUpstream
       || intended.isSure && client.ports.isEmpty && !isPublicAddress(of: intended.service)
     let certainty: SettingMismatch.Certainty =
       !isOwnUse || endpoint.host == ConnectionFinder.anyAddress || connection.host.text.isEmpty
-      ? .doubtful : seen.isSettled && intended.isOfItsKind && intended.isSure ? .proven : .likely
+      ? .doubtful
+      : seen.isSettled && intended.runsExpectedProduct && intended.isSure ? .proven : .likely
     let meaning =
       connection.host.text.isEmpty ? "that means localhost" : "that is \(client.name) itself"
     return wrongHost(.localhost, intended, certainty, meaning)
@@ -126,7 +128,8 @@ struct AddressMismatches {
     guard (gateways + Self.hostAddresses).contains(endpoint.host), let port = connection.port,
       !endpoint.host.contains(where: \.isLetter) || stack.mayResolve(endpoint.host, client),
       let requested = connection.requestedPort, connection.product != nil,
-      let intended = IntendedServer(for: connection, of: client, in: stack), intended.isOfItsKind
+      let intended = IntendedServer(for: connection, of: client, in: stack),
+      intended.runsExpectedProduct
     else { return nil }
     let server: ComposeService = intended.service
     let holders: [ComposeService] = stack.services.filter { service in

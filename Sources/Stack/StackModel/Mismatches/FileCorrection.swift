@@ -21,7 +21,7 @@ package struct FileCorrection: Sendable {
   /// Whether the image has to be pulled again, although the engine has its tag.
   package var needsPull: Bool = false
   /// Whether the mismatch keeps the image from being built.
-  package var isOfFailedBuild: Bool = false
+  package var breaksBuild: Bool = false
 
   /// Whether it writes values that a server may store at its first start.
   package var setsFirstLogin: Bool = false

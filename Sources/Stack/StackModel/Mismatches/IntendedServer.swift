@@ -5,13 +5,13 @@ import Findings
 struct IntendedServer {
   let service: ComposeService
   /// Whether it runs the kind of product that the connection is made for.
-  let isOfItsKind: Bool
+  let runsExpectedProduct: Bool
   /// Whether more than its port speaks for it.
   let isSure: Bool
 
   /// A server of which only the name fits.
   init(byName service: ComposeService) {
-    (self.service, isOfItsKind, isSure) = (service, false, false)
+    (self.service, runsExpectedProduct, isSure) = (service, false, false)
   }
 
   init?(for connection: Connection, of client: ComposeService, in stack: Stack) {
@@ -55,9 +55,9 @@ struct IntendedServer {
       stack.server(of: $0)?.name == server.name
     }
     service = server
-    isOfItsKind = !ofKind.isEmpty
+    runsExpectedProduct = !ofKind.isEmpty
     isSure =
       server.name == near || agreement(server) >= 2
-      || !isReached && (isOfItsKind || isNeeded(server) || connection.isUpstream)
+      || !isReached && (runsExpectedProduct || isNeeded(server) || connection.isUpstream)
   }
 }

@@ -13,7 +13,7 @@ package struct PendingChanges: Sendable {
     /// The line that proves the new value, whichever shell started the container.
     var origin: SettingOrigin?
     /// Whether a named volume is replaced by another.
-    package var isOfVolume = false
+    package var replacesVolume = false
 
     package init(_ path: String, old: String?, new: String?, at origin: SettingOrigin? = nil) {
       (self.path, self.old, self.new, self.origin) = (path, old, new, origin)
@@ -52,7 +52,7 @@ package struct PendingChanges: Sendable {
       })
     else { return }
     // The volume with the data has only moved to another path.
-    changes[moved].isOfVolume = changes[moved].old != nil
+    changes[moved].replacesVolume = changes[moved].old != nil
   }
 
   /// The data folder, if it has files on a mount that a new container would start without.
@@ -134,7 +134,7 @@ package struct PendingChanges: Sendable {
         "volumes.\(mount.target)",
         old: found.map { text($0.identity, $0.destination, isReadOnly: !$0.isWritable) },
         new: text(source, mount.target, isReadOnly: mount.isReadOnly), at: mount.origin)
-      change.isOfVolume = mount.kind == .volume
+      change.replacesVolume = mount.kind == .volume
       return change
     }
   }

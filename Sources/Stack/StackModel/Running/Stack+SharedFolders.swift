@@ -39,14 +39,14 @@ extension Stack {
   /// The engine mounts an empty folder in place of a file that it cannot see.
   private func fileSeenAsFolder(_ error: Finding) -> Finding? {
     guard let service = error.subject.flatMap({ service(named: $0.name) }) else { return nil }
-    let isOfStart = error.id == StartFailure.mountNotDirectory.id
+    let isMountFailure = error.id == StartFailure.mountNotDirectory.id
     let words = error.samples.map(\.text)
-      .filter { isOfStart || $0.lowercased().contains("is a directory") }
+      .filter { isMountFailure || $0.lowercased().contains("is a directory") }
       .flatMap { $0.split { " \"':\\".contains($0) } }
     let file = mountedFiles(of: service).first { file in
       // The start also fails if a file is mounted over a folder of the image.
       words.contains(file.target[...]) && service.mount(holding: file.target)?.target == file.target
-        && (!isOfStart || file.target.lastPathPart?.contains(".") == true)
+        && (!isMountFailure || file.target.lastPathPart?.contains(".") == true)
     }
     guard let file else { return nil }
     return finding(

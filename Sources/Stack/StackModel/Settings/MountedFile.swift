@@ -93,11 +93,11 @@ package struct InputFiles {
       guard mount == target || ConfigurationFile.matches(path), let bytes = readFile?(path) else {
         return nil
       }
-      let isOfSettings = mount.hasPrefix("/etc") || mount.contains("conf")
+      let isConfigurationMount = mount.hasPrefix("/etc") || mount.contains("conf")
       let isAtTop = mount.hasPrefix("/data") && target.folderPrefix == mount + "/"
       return MountedFile(
         path: path, target: target, bytes: bytes,
-        isSurelyRead: (mount == target || isOfSettings || isAtTop) && !service.readsNoFile)
+        isSurelyRead: (mount == target || isConfigurationMount || isAtTop) && !service.readsNoFile)
     }
   }
 }

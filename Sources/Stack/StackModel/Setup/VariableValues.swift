@@ -180,7 +180,7 @@ struct VariableValues {
     let ports = Set(readers.flatMap(\.ports).map { port in String(port.target.lowerBound) })
     guard ports.count == 1, let port = ports.first else { return nil }
     // `HOST`, `PORT`, `USER` and `PASSWORD` together are the address of a server.
-    let isOfLogin = neighbours.map(KeyWords.of).contains { other in
+    let isLoginSetting = neighbours.map(KeyWords.of).contains { other in
       [SettingRole.user, .password].contains { role in
         role.families(of: other).contains { family in family.words.isEmpty }
       }
@@ -192,7 +192,7 @@ struct VariableValues {
         word.split { character in !character.isNumber }.contains(port[...])
       }
     }
-    return words.count == 1 && (isOfLogin || isInCommand) ? nil : port
+    return words.count == 1 && (isLoginSetting || isInCommand) ? nil : port
   }
 
   /// Whether a name is that of a key with which an application signs its own sessions.

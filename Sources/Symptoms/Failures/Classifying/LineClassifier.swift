@@ -34,7 +34,7 @@ struct LineClassifier {
 
   /// Quotes each complaint of Pydantic together with the line above it, which names the field.
   private static func nameFields(in record: inout [ClassifiedLine]) {
-    for index in record.indices.dropFirst() where isOfPydantic(record[index].messageText) {
+    for index in record.indices.dropFirst() where isPydanticLine(record[index].messageText) {
       let field = record[index - 1]
       guard !field.messageText.contains(" ") else { continue }
       record[index].objects.insert(field.messageText, at: 0)
@@ -43,7 +43,7 @@ struct LineClassifier {
         text: field.messageText + record[index].evidence.text, errorKey: field.evidence.errorKey)
     }
     // The first complaint is the one that gets quoted, so it names the fields of the others too.
-    let complaints = record.indices.filter { index in isOfPydantic(record[index].messageText) }
+    let complaints = record.indices.filter { index in isPydanticLine(record[index].messageText) }
     guard let first = complaints.first else { return }
     let fields = complaints.filter { index in
       record[index].failureClass == record[first].failureClass
@@ -51,7 +51,7 @@ struct LineClassifier {
     record[first].objects = distinct(fields + record[first].objects)
   }
 
-  private static func isOfPydantic(_ line: String) -> Bool {
+  private static func isPydanticLine(_ line: String) -> Bool {
     line.contains(" [type=") || line.contains(" (type=")
   }
 

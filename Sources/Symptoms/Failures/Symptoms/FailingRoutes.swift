@@ -43,7 +43,7 @@ struct FailingRoutes {
     let history = RouteHistory(of: route, in: activity)
     guard let (burst, responses) = history.fault, !route.isProbe, !scans.explainFailures(of: route)
     else { return nil }
-    let isOfGateway = responses.kind.isOfGateway
+    let isGatewayError = responses.kind.isGatewayError
     let noun = activity.unit == .job ? "run" : "request"
     let share: String
     if let partial = history.partialFailure {
@@ -63,7 +63,7 @@ struct FailingRoutes {
     var fault = RouteFault(.serverError, phrase)
     fault.isPartial = history.partialFailure != nil
     var found = Self.symptom(fault, burst, responses)
-    (found.symptom.kind, found.symptom.isOfGateway) = (.failedRequests, isOfGateway)
+    (found.symptom.kind, found.symptom.isGatewayError) = (.failedRequests, isGatewayError)
     return found
   }
 

@@ -145,7 +145,7 @@ package struct LogAnalysis: Sendable {
     }
     let guessedPaths = GuessedPaths(activity)
     for (index, entry) in entries.enumerated() where !entry.symptom.isException {
-      entries[index].symptom.isOfScan = guessedPaths.areNamed(
+      entries[index].symptom.isFromScanner = guessedPaths.areNamed(
         in: entry.lines.first?.messageText ?? "")
     }
     let shownCount = entries.prefix { $0.lines.first?.score ?? 0 >= LineRanking.minScore }.count
@@ -178,7 +178,9 @@ package struct LogAnalysis: Sendable {
   }
 
   /// Whether a line reports a refused request, or comes only with the mistakes of some clients.
-  private static func isOfRefusal(_ symptom: Symptom, in activity: Activity, _ scans: PathScans)
+  private static func concernsRefusedRequest(
+    _ symptom: Symptom, in activity: Activity, _ scans: PathScans
+  )
     -> Bool
   {
     let request = activity.lastRequests.all.first { request in request.record == symptom.last.record
@@ -224,7 +226,7 @@ package struct LogAnalysis: Sendable {
     symptom.persistence = symptom.failureClass?.persistence ?? .attempt
     symptom.isRoutine = line.candidate.isHarmless && !LineForm(line.messageText[...]).isReason
     symptom.mayBeReason = line.candidate.level == .unknown && line.score >= LineRanking.minScore
-    symptom.isOfRefusal = Self.isOfRefusal(symptom, in: activity, scans)
+    symptom.concernsRefusedRequest = Self.concernsRefusedRequest(symptom, in: activity, scans)
     symptom.isException = line.isException
     symptom.isCaughtByApplication = Self.beginsInApplication(line.candidate.messageText)
     symptom.hasAdvice = line.knownClass != nil && line.advice?.isCatchAll == false

@@ -54,7 +54,7 @@ package struct LostRoute {
         .map { burst in LostRoute(route, refusals, burst) }
         .filter { lost in
           lost.replacesSteadyTraffic && lost.isBeyondChance && lost.affectsUsualClients
-            && !lost.isOfOneItem(in: activity)
+            && !lost.concernsOneItem(in: activity)
         }
     }
     let periods = lost(among: refusals.periods.kept)
@@ -133,7 +133,7 @@ package struct LostRoute {
   }
 
   /// Whether clients ask for one item that has been deleted or locked.
-  private func isOfOneItem(in activity: Activity) -> Bool {
+  private func concernsOneItem(in activity: Activity) -> Bool {
     guard !route.text.contains("*") else {
       let servedItems = route.usage?.served?.paths ?? 0
       return requests.spread?.paths ?? 0 < max(2, min(HealthPolicy.minRepeats, servedItems))

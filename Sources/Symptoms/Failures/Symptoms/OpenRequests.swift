@@ -75,9 +75,9 @@ struct OpenRequests {
     guard burst.last.record < activity.lastRequests.all.first?.record ?? 0, !route.isProbe,
       !activity.hasLapsed(burst.first)
     else { return nil }
-    let isOfFailures = burst == activity.openFailures(of: route)
+    let isOpenFailureBurst = burst == activity.openFailures(of: route)
     let ending = route.responses(ending: burst) { responses in
-      isOfFailures ? responses.outcome == .failed : responses.outcome.isClientError
+      isOpenFailureBurst ? responses.outcome == .failed : responses.outcome.isClientError
     }
     guard let ending else { return nil }
     (self.route, status, line, responses) = (

@@ -105,10 +105,11 @@ struct RequestSymptoms {
     let busiest = routes.reversed().max { left, right in left.attempts < right.attempts }
     guard let latest = routes.last, let busiest else { return }
     // The 404s of a missing icon come all day, and must not date a series of 401s back.
-    let isOfSeries = { (route: OpenRequests) in
+    let belongsToSeries = { (route: OpenRequests) in
       kind == .failedRequests || route.status == busiest.status
     }
-    let first = routes.filter(isOfSeries).map(\.first).min { $0.record < $1.record } ?? latest.last
+    let first =
+      routes.filter(belongsToSeries).map(\.first).min { $0.record < $1.record } ?? latest.last
     let recent = routes.map { route in route.recent.filter { $0.record >= first.record } }
     var symptom = Symptom(
       .error, latest.line?.text ?? "status \(latest.status)", count: 0, first: first,
@@ -116,14 +117,14 @@ struct RequestSymptoms {
       recent: recent.joined().sorted { left, right in left.record < right.record })
     symptom.kind = kind
     let responses = routes.flatMap(\.responses)
-    symptom.isOfGateway = responses.allSatisfy(\.isOfGateway)
-    symptom.isOfProbe =
+    symptom.isGatewayError = responses.allSatisfy(\.isGatewayError)
+    symptom.isMisdirectedHealthCheck =
       responses.allSatisfy { response in response == .notFound }
       && routes.allSatisfy { open in open.route.map(Self.isHealthCheck) == true }
     symptom.isAbandoned = responses.allSatisfy { response in response == .abandoned }
     for (route, since) in zip(routes, recent) {
-      symptom.count += isOfSeries(route) ? route.count : since.count
-      if isOfSeries(route), route.isCountPartial { symptom.isCountPartial = true }
+      symptom.count += belongsToSeries(route) ? route.count : since.count
+      if belongsToSeries(route), route.isCountPartial { symptom.isCountPartial = true }
     }
     symptoms.append((symptom, latest.line))
   }

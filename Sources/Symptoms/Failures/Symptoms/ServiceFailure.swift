@@ -100,11 +100,11 @@ package struct ServiceFailure: Sendable {
       && (best.knownClass == nil || best.statedLevel == .warning)
     guard best.knownClass ?? .programBug == .programBug || isWarning && best.quality < .knownError
     else { return nil }
-    let isOfOtherWork = own.map(failsWork) != true && (best.knownClass == nil || isWarning)
+    let concernsOtherWork = own.map(failsWork) != true && (best.knownClass == nil || isWarning)
     // An error of the same request may say more, but not one from long before it.
     let ofWork = errors.first { entry in
       entry.symptom.group.map { group in
-        isOfOtherWork && failsWork(group) && (isWarning || best.last < group.first.record)
+        concernsOtherWork && failsWork(group) && (isWarning || best.last < group.first.record)
       } ?? false
     }
     let exception = errors.first { entry in

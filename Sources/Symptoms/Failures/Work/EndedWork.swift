@@ -7,7 +7,7 @@ package struct EndedWork {
   private let times: [Timestamp]
   package let end: Timestamp
   /// The shortest silence that its usual pauses do not explain, in seconds.
-  private let patience: Double
+  private let gracePeriod: Double
 
   private static let minLines = 8
   /// The share of the lines of work and of input that must pair up.
@@ -24,8 +24,8 @@ package struct EndedWork {
       lines.count(where: { $0.time > end }) <= 3
     else { return nil }
     self.end = end
-    patience = max(30, 10 * end.seconds(since: times[0]) / Double(times.count))
-    guard now.seconds(since: last.time) >= patience else { return nil }
+    gracePeriod = max(30, 10 * end.seconds(since: times[0]) / Double(times.count))
+    guard now.seconds(since: last.time) >= gracePeriod else { return nil }
   }
 
   /// The later lines of the kind that the work used to follow one for one in another log.
@@ -45,7 +45,7 @@ package struct EndedWork {
       $0.kind == kind && $0.isWork && $0.time > border
     }
     guard later.count >= Self.minLines, let last = later.last else { return [] }
-    return last.time.seconds(since: end) >= patience ? later : []
+    return last.time.seconds(since: end) >= gracePeriod ? later : []
   }
 
   /// The median distance to the nearest input; nil unless inputs and work pair up.

@@ -22,7 +22,7 @@ struct FailedWork: Equatable {
       let name = names[cell.route] ?? activity.routes(hash: cell.route).first?.text ?? ""
       names[cell.route] = name
       return FailedWork(
-        route: name, isGatewayError: ResponseKind(status: cell.status).isOfGateway,
+        route: name, isGatewayError: ResponseKind(status: cell.status).isGatewayError,
         failures: cell.failures)
     }
     // The old outages of a long log have lost their cells.

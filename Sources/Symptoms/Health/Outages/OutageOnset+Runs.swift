@@ -81,7 +81,7 @@ extension OutageOnset {
 
   private func crashedMeanwhile(_ service: ServiceTimeline) -> Bool {
     (service.container?.pastCrashes ?? []).compactMap(\.end).contains { end in
-      outage.overlaps(end, nil, within: OutagePolicy.lead) && !isOfOtherOutage(end)
+      outage.overlaps(end, nil, within: OutagePolicy.lead) && !belongsToOtherOutage(end)
     }
   }
 
@@ -102,15 +102,15 @@ extension OutageOnset {
       else { return true }
       // A program that logs no ready line needs a moment after the start of its container.
       let nextStop = stops.filter { other in other > time }.min()
-      let isOfRun = { (start: Timestamp) in start >= stop && start <= nextStop ?? start }
-      let back = ready.filter(isOfRun).min() ?? starts.filter(isOfRun).min()
+      let isWithinRun = { (start: Timestamp) in start >= stop && start <= nextStop ?? start }
+      let back = ready.filter(isWithinRun).min() ?? starts.filter(isWithinRun).min()
       return back.map(time.seconds(since:)) ?? 0 <= OutagePolicy.lag
     }
     return 2 * inGaps.total >= work.total
   }
 
   /// Whether a start or an end lies beyond the middle of a pause between this outage and another.
-  private func isOfOtherOutage(_ time: Timestamp) -> Bool {
+  private func belongsToOtherOutage(_ time: Timestamp) -> Bool {
     guard let first = outage.first, let last = outage.last else { return false }
     return neighbors.contains { other in
       let pause = -other.sharedSeconds(with: outage.failures)
@@ -147,7 +147,7 @@ extension OutageOnset {
     let reach = OutagePolicy.lead + (deployment?.seconds ?? 0)
     let nearest = max(first, start.first.time ?? time)
     return time > first && outage.overlaps(start.first.time, time, within: reach)
-      && (deployment != nil || !isOfOtherOutage(nearest))
+      && (deployment != nil || !belongsToOtherOutage(nearest))
   }
 
   func endedAtOnset(_ service: ServiceTimeline, isRestarted: Bool) -> Bool {
@@ -163,11 +163,11 @@ extension OutageOnset {
     let lead = pauses.filter { pause in pause >= 0 }.reduce(OutagePolicy.lead, min)
     let onset = -lead...OutagePolicy.lag
     let ends = service.ends.filter { end in onset.contains(end.seconds(since: first)) }
-    if !ends.allSatisfy(isOfOtherOutage) { return true }
+    if !ends.allSatisfy(belongsToOtherOutage) { return true }
     // A reload or a single worker logs such a line too, but then the log simply goes on.
     let isSilent = service.log.end.time?.seconds(since: first) ?? 0 <= OutagePolicy.lag
     guard let stop = service.stopLine(onset, from: outage.failures.first),
-      stop.evidence.time.map(isOfOtherOutage) != true
+      stop.evidence.time.map(belongsToOtherOutage) != true
     else { return false }
     // An idle server is silent too, but it got ready after its last stop.
     let isBack = stop.evidence.time.flatMap { service.log.ready?.time?.seconds(since: $0) } ?? 0 > 0

@@ -29,12 +29,12 @@ struct OutageOnset {
     var isAside: Bool { symptom.isRoutine && !symptom.isSeries }
 
     /// Whether a working server logs it about a client that it turns away.
-    var blamesClient: Bool { symptom.isAboutClient && !isOfApplication }
+    var blamesClient: Bool { symptom.isAboutClient && !isFromApplication }
 
     /// Where connections are unknown, a server is what gets ready and is no application.
-    var isOfServer: Bool { !isOfApplication && service.log.ready != nil }
+    var isFromServer: Bool { !isFromApplication && service.log.ready != nil }
 
-    private var isOfApplication: Bool { symptom.isException || service.activity.requests > 0 }
+    private var isFromApplication: Bool { symptom.isException || service.activity.requests > 0 }
   }
 
   var outage: Outage
@@ -60,7 +60,7 @@ struct OutageOnset {
   ) {
     self.outage = outage
     let others = all.filter { other in
-      other.front == outage.front && other.failures != outage.failures && !other.isOfWaiting
+      other.front == outage.front && other.failures != outage.failures && !other.keepsClientsWaiting
     }
     func isConcurrent(_ other: Outage) -> Bool { outage.isConcurrent && other.isConcurrent }
     concurrent = others.filter(isConcurrent).map(\.failures)
@@ -87,7 +87,7 @@ struct OutageOnset {
     if outage.status == .over, outage.kind == .failed, isInterruption {
       self.outage.status = .interruption
     }
-    guard outage.isOfWaiting else { return }
+    guard outage.keepsClientsWaiting else { return }
     waits = newKinds(among: all) { service, kind in WorkSign.wait.isIn(service.message(of: kind)) }
       .filter { _, kind, burst in
         burst.count >= HealthPolicy.minRepeats || WorkSign.lockWait.isIn(kind.text)
@@ -121,7 +121,7 @@ struct OutageOnset {
     for service in services.prefix(OutagePolicy.maxServices) {
       for kind in service.notableKinds {
         let bursts = kind.bursts.kept.filter { burst in
-          beganWithOutage(burst, in: service) && isOfThisFault(burst)
+          beganWithOutage(burst, in: service) && belongsToThisFault(burst)
         }
         guard let burst = bursts.max(by: { $0.count < $1.count }),
           isWanted(service, kind), isNew(kind, burst, in: service, among: all)
@@ -135,7 +135,7 @@ struct OutageOnset {
   private func newLines(among all: [Outage], _ read: OutagePeriods.LineReader) -> [Line] {
     // The server that a lost route now leads to rightly finds nothing.
     let found = newKinds(among: all) { service, kind in
-      outage.isOfRefusals
+      outage.consistsOfRefusals
         ? kind.role == .error && outage.services.contains(service.name) : kind.role.isTrouble
     }
     let likeliest = found.sorted { left, right in
@@ -205,7 +205,7 @@ struct OutageOnset {
   }
 
   /// Whether no other fault fits the times of a burst better.
-  func isOfThisFault(_ burst: Burst) -> Bool {
+  func belongsToThisFault(_ burst: Burst) -> Bool {
     guard !belongsToNeighbor(burst) else { return false }
     guard !concurrent.isEmpty else { return true }
     let isCutOff = services.contains { service in service.activity.isLost(after: burst) }

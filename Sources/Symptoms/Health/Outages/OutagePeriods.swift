@@ -41,7 +41,9 @@ package struct OutagePeriods {
       let (own, whole) = zip(present, services).first(where: { own, _ in own.name == outage.front })
     else { return outage }
     let deletedRecords = whole.activity.records - own.activity.records
-    guard deletedRecords > 0, own.replicas.isEmpty || !outage.isOfWaiting else { return outage }
+    guard deletedRecords > 0, own.replicas.isEmpty || !outage.keepsClientsWaiting else {
+      return outage
+    }
     // A gap has no end until the present container has done some work.
     if outage.measure == .gap {
       return outage.failures.first.record > deletedRecords ? outage : nil

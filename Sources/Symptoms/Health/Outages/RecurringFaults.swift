@@ -38,7 +38,7 @@ struct RecurringFaults {
     let incident = RootSearch.incident(of: period)
     guard let outage = incident.outage, outage.status != .interruption,
       incident.basis != .restarted,
-      outage.line != nil || incident.basis != .unknown || outage.isOfWaiting
+      outage.line != nil || incident.basis != .unknown || outage.keepsClientsWaiting
     else { return nil }
     // The root's own error about a peer shows that the root itself did respond.
     let isMissed =

@@ -24,7 +24,7 @@ package struct PartialFailure: Sendable {
     successesSince = route.successes - last.last.successes
 
     let ending = route.responses(ending: last) { responses in responses.outcome == .failed }
-    if ending?.kind.isOfGateway == true {
+    if ending?.kind.isGatewayError == true {
       // Each restart of its server gives a gateway one run of errors.
       guard runs.count >= HealthPolicy.longSeries else { return nil }
     }

@@ -81,7 +81,7 @@ enum RecoveryTable {
     Row("node-restarted", [.storage], when: \.hasEndedWithShutdownOfNode),
     // Elections fail for a minute, and then ordinary lines follow; silence alone ends no damage.
     Row("storage-works", [.storage]) { facts in
-      facts.hasStopped && facts.symptom.count >= HealthPolicy.longSeries && !facts.isOfStart
+      facts.hasStopped && facts.symptom.count >= HealthPolicy.longSeries && !facts.isDuringStartup
         && facts.ordinarySince >= HealthPolicy.minRepeats
     },
   ]

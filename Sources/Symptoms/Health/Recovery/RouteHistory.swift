@@ -35,7 +35,7 @@ package struct RouteHistory: Sendable {
     let servesAgain = activity.lastRequests.successes.last?.record ?? 0 > lastFailure
     let mayBeAccident =
       route.successes > failures.count * HealthPolicy.longSeries
-      || responses.kind.isOfGateway && servesAgain
+      || responses.kind.isGatewayError && servesAgain
     let isSeries = partialFailure != nil || failures.count >= HealthPolicy.minRepeats
     return isSeries || !mayBeAccident || repeatsException(failures) ? (failures, responses) : nil
   }

@@ -14,7 +14,7 @@ extension SymptomFacts {
   // MARK: Restarts
 
   /// Whether the service has started or got ready since.
-  var isRestartedSince: Bool { isBeforeReady || isOfEarlierRun }
+  var isRestartedSince: Bool { isBeforeReady || isFromEarlierRun }
 
   private var presentStart: Timestamp? { service.container?.started ?? log.ready?.time }
 
@@ -22,7 +22,7 @@ extension SymptomFacts {
 
   /// Whether it came only while the stack started, and stopped when the last service had.
   private var hasEndedWithStackStart: Bool {
-    hasStopped && endsAtRestart && isOfStart && !isBeforeReady
+    hasStopped && endsAtRestart && isDuringStartup && !isBeforeReady
   }
 
   /// A long series would have gone on after a restart if its work still failed.
@@ -73,7 +73,7 @@ extension SymptomFacts {
 
   /// One route does not speak for another, unless a gateway's errors were those of the start or are old.
   private var mayBeEndedByLaterWork: Bool {
-    if symptom.isRequests { return isOfStart || isFarBack }
+    if symptom.isRequests { return isDuringStartup || isFarBack }
     if hasOpenRequest { return false }
     return work != .task || strongEvidence != nil || !hasOnlyOtherWorkSince
   }
@@ -128,7 +128,8 @@ extension SymptomFacts {
   var hasOnlyOtherWorkSince: Bool {
     let activity = service.activity
     guard (1..<HealthPolicy.manyRecords).contains(successesSince), let error = taskError,
-      !isBeforeLastStart || isOfStartedRun, let request = activity.request(endingAfter: error.last),
+      !isBeforeLastStart || isFromStartedRun,
+      let request = activity.request(endingAfter: error.last),
       request.record == error.last.record + 1
     else { return false }
     let lastOfRoute = activity.lastRequests.all.last { other in other.kind == request.kind }

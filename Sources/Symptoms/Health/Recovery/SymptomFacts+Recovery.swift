@@ -26,12 +26,15 @@ extension SymptomFacts {
     if symptom.route?.isPartial == true { return .shareOfRequests }
     if symptom.isRequests {
       // The errors of a gateway say nothing about a route, and `curl --fail` logs no success.
-      let isOfPeer = symptom.isOfGateway || (log.signsOfLife.isEmpty && symptom.route == nil)
-      return symptom.kind == .failedRequests && isOfPeer ? .peer : .requests
+      let isPeerFailure =
+        symptom.isGatewayError || (log.signsOfLife.isEmpty && symptom.route == nil)
+      return symptom.kind == .failedRequests && isPeerFailure ? .peer : .requests
     }
     // Damage of which a run died has been repaired if the next run gets ready.
-    if isStored, isLastingState || !(isBeforeReady || isOfEarlierRun) { return .storage }
-    if isBeforeReady || isOfEarlierRun || isReplacedByNewError, !isOfStartedRun { return .start }
+    if isStored, isLastingState || !(isBeforeReady || isFromEarlierRun) { return .storage }
+    if isBeforeReady || isFromEarlierRun || isReplacedByNewError, !isFromStartedRun {
+      return .start
+    }
     if requestsBeside != nil { return .requests }
     if symptom.isAboutPeer || isBeforePeerReady { return .peer }
     return symptom.isAboutClient ? .client : .task
@@ -54,12 +57,12 @@ extension SymptomFacts {
     let isKnownInExcerpt = symptom.isKnown && service.isExcerpt
     guard symptom.isSeries || isExplained || isKnownInExcerpt else { return .background }
     // Without times, a client's few lines all seem to be those of its start.
-    let isOfUntimedClient = symptom.isRequests && log.end.time == nil && !service.hasServed
-    if isOfEarlierRun || isReplacedByNewError || isClientReplaced || isOfUntimedClient {
+    let isFromUntimedClient = symptom.isRequests && log.end.time == nil && !service.hasServed
+    if isFromEarlierRun || isReplacedByNewError || isClientReplaced || isFromUntimedClient {
       return .past
     }
     let isPeerLate = isBeforePeerReady && work == .peer && !symptom.isSeries
-    return isOfStart || isPeerLate || isOfFirstStartOfStack ? .startup : .past
+    return isDuringStartup || isPeerLate || isOfFirstStartOfStack ? .startup : .past
   }
 
   /// Whether the code was reloaded, and the failed route has since given a 4xx answer, which may be right.
@@ -78,7 +81,7 @@ extension SymptomFacts {
     guard isError else { return false }
     if symptom.isRequests, isRefusedSinceReload { return true }
     if symptom.route != nil { return isBeforeLastStart }
-    if isOfEarlierRun || isBeforeReady || (hasStopped && endsAtRestart) { return true }
+    if isFromEarlierRun || isBeforeReady || (hasStopped && endsAtRestart) { return true }
     let waitsSilently = isStuck && symptom.isKnown && service.isRunning && !goesOn
     return isBeforeLastStart
       && (symptom.isRequests || hasOpenRequest || hasOnlyOtherWorkSince || waitsSilently)

@@ -14,7 +14,8 @@ extension SymptomFacts {
 
   /// Whether it last came in a request that went wrong, and that route has not succeeded since.
   func isLastRequestUnrepeated() -> Bool {
-    guard symptom.kind == .line, !symptom.isOfRefusal, !symptom.isOfScan, !hasCrashed,
+    guard symptom.kind == .line, !symptom.concernsRefusedRequest, !symptom.isFromScanner,
+      !hasCrashed,
       abortsRequest || Self.setupFailures.contains(symptom.failureClass) && !symptom.isRoutine,
       !isRestartedSince, !isOld, !namesJob, service.cluster == nil,
       let request = service.activity.request(endingAfter: symptom.last), wentWrong(request)

@@ -15,15 +15,16 @@ extension SymptomFacts {
     }
     guard !isDamage, !goesOnWithOtherFault else { return false }
     // The outage of another service may have ended, while a route of this one still fails.
-    if symptom.kind == .failedRequests, !symptom.isOfGateway, !log.successes.isEmpty,
+    if symptom.kind == .failedRequests, !symptom.isGatewayError, !log.successes.isEmpty,
       service.failedPeriods.contains(where: { own in own.status == .ongoing })
     {
       return false
     }
     return stack.outages.contains { outage in
-      let isOfItsKind =
-        symptom.kind == .failedRequests ? !outage.isOfWaiting : symptom.kind == .line
-      guard outage.status != .ongoing, isOfItsKind, outage.contains(symptom.last, of: service.name)
+      let matchesOutageKind =
+        symptom.kind == .failedRequests ? !outage.keepsClientsWaiting : symptom.kind == .line
+      guard outage.status != .ongoing, matchesOutageKind,
+        outage.contains(symptom.last, of: service.name)
       else { return false }
       // A worker that died of the outage is silent too.
       if ordinarySince >= HealthPolicy.minRepeats, !isFatal { return true }

@@ -240,8 +240,8 @@ package struct WorkHistory: Sendable {
   }
 
   /// Whether the errors of a group are rare among the results of their own task.
-  func isStray(_ error: ErrorGroup, ofServer isOfServer: Bool) -> Bool {
-    observedRate(of: task(with: error, isOneOfMany: isOfServer))?.isStray == true
+  func isStray(_ error: ErrorGroup, ofServer isFromServer: Bool) -> Bool {
+    observedRate(of: task(with: error, isOneOfMany: isFromServer))?.isStray == true
   }
 
   private func rate(of task: FailedTask) -> FailureRate {

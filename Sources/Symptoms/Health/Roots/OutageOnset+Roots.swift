@@ -31,7 +31,7 @@ extension OutageOnset {
 
   /// Whether an error has its name or its words, or is about a server without naming one.
   private func errorPoints(to name: String) -> Bool {
-    if outage.isOfWaiting || name == serverAtOnset { return true }
+    if outage.keepsClientsWaiting || name == serverAtOnset { return true }
     let phrases = Set(lines.filter { line in line.name == name }.flatMap(\.symptom.phrases))
     if lines.contains(where: { line in line.name == name && isRepeatedByClient(line) }) {
       return true
@@ -71,14 +71,14 @@ extension OutageOnset {
   }
 
   private func isSeriesWithin(_ burst: Burst) -> Bool {
-    burst.count >= HealthPolicy.minRepeats && isOfThisFault(burst)
+    burst.count >= HealthPolicy.minRepeats && belongsToThisFault(burst)
       && outage.overlaps(burst.first.time, burst.last.time, within: 0)
   }
 
   /// A program that ends because its own server is gone is no root.
   var endedServer: String? {
     // One that has logged the refusals itself was running.
-    let refusing: Set<String> = outage.isOfRefusals ? outage.services : []
+    let refusing: Set<String> = outage.consistsOfRefusals ? outage.services : []
     return ended.first { service in
       mayCause(service.name) && !refusing.contains(service.name)
         && !lines.contains { $0.name == service.name && !$0.symptom.peers.isEmpty }
@@ -107,7 +107,7 @@ extension OutageOnset {
   /// Such a line needs no level. It counts if it repeats while the client reports server errors, or if
   /// it warns of the subject of the client's error.
   func serverLine(among all: [Outage]) -> Line? {
-    guard outage.countsRequests, let error = deepestOwnError, !error.isOfServer,
+    guard outage.countsRequests, let error = deepestOwnError, !error.isFromServer,
       error.symptom.peers.isEmpty, !deployed.contains(error.name)
     else { return nil }
     let needed = error.service.dependencies
@@ -182,7 +182,7 @@ extension OutageOnset {
   }
 
   var innermostWaiting: String? {
-    guard outage.isOfWaiting else { return nil }
+    guard outage.keepsClientsWaiting else { return nil }
     // Where connections are unknown, a server's work is a part of its caller's, and so is shorter.
     let slowed = outage.slowWork.map(\.service).distinct().reversed()
     let logging = waits.map(\.service).filter { !slowed.contains($0) }
@@ -211,14 +211,14 @@ extension OutageOnset {
     }
     let needed = Set(own.flatMap(\.service.dependencies))
     func depth(_ line: Line) -> (Int, Int) {
-      (needed.contains(line.name) ? 1 : 0, line.isOfServer || isRepeatedByClient(line) ? 1 : 0)
+      (needed.contains(line.name) ? 1 : 0, line.isFromServer || isRepeatedByClient(line) ? 1 : 0)
     }
     return own.max { depth($0) < depth($1) }
   }
 
   /// The line of another service that best explains why the front's work fails, while both go on.
   var leadingLine: Line? {
-    guard outage.status == .ongoing, !outage.isOfWaiting,
+    guard outage.status == .ongoing, !outage.keepsClientsWaiting,
       let line = deepestOwnError ?? lines.first(where: { isBehindFront($0.name) })
     else { return nil }
     let silence = Moment(outage.failures.last).seconds(since: line.symptom.last) ?? 0

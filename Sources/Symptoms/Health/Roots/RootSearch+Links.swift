@@ -77,8 +77,8 @@ extension RootSearch {
     if client.dependencies.contains(server.name) { return true }
     return !server.dependencies.contains(client.name)
       && periods.contains { period in
-        period.lines.first { $0.name == server.name }?.isOfServer == true
-          && period.lines.first { $0.name == client.name }?.isOfServer == false
+        period.lines.first { $0.name == server.name }?.isFromServer == true
+          && period.lines.first { $0.name == client.name }?.isFromServer == false
       }
   }
 

@@ -29,7 +29,7 @@ enum RootTable {
     .period(.ended) { $0.endedServer },
     // A proxy and its application both answer 429 to a route that they served before.
     .period(.failedRequests) {
-      $0.outage.isOfRefusals
+      $0.outage.consistsOfRefusals
         ? $0.innermost(of: $0.outage.services.sorted()) ?? $0.outage.front : nil
     },
     // The application logs `cache:6379: OOM command not allowed`.

@@ -104,13 +104,13 @@ struct TroubledService {
       let hasWorked = timeline.isLogOnly && period.followsSuccess
       let isReached =
         basis == .named && period.line(about: name)?.failureClass?.isAboutPeer == false
-      if !outage.isOfWaiting, outage.restarted.contains(name) {
+      if !outage.keepsClientsWaiting, outage.restarted.contains(name) {
         let failedOn = timeline.log.ready.flatMap(Moment(outage.failures.last).seconds(since:))
         guard hasWorked, failedOn ?? .infinity <= HealthPolicy.sameEvent else { return nil }
         severity = .recovering
       }
       let showsFault = name == period.serverAtOnset || outage.isConcurrent
-      guard outage.isOfWaiting || hasWorked || isReached || showsFault else { return nil }
+      guard outage.keepsClientsWaiting || hasWorked || isReached || showsFault else { return nil }
     }
     self.init(timeline, severity, [], leading: nil)
     (since, isOnlyOrigin) = (outage.first, true)

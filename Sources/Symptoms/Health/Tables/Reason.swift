@@ -51,8 +51,9 @@ struct Reason {
     guard forgotten > 0, let logged, logged >= facts.container?.created ?? logged else {
       return recorded
     }
-    let isOfLoop = recorded.seconds(since: logged) <= Double(forgotten) * HealthPolicy.maxRetryGap
-    return isOfLoop ? min(logged, recorded) : recorded
+    let isSameRestartLoop =
+      recorded.seconds(since: logged) <= Double(forgotten) * HealthPolicy.maxRetryGap
+    return isSameRestartLoop ? min(logged, recorded) : recorded
   }
 
   static func crashed(_ facts: ServiceFacts) -> Reason {

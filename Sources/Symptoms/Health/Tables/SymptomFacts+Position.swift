@@ -122,7 +122,7 @@ extension SymptomFacts {
     else { return false }
     // A running server may log no success, so one exception of a library may be one mistyped address.
     let isFreshBug =
-      (symptom.count > 1 || symptom.isOfOwnCode) && !precedesAnySuccess && !isBeforeLastStart
+      (symptom.count > 1 || symptom.isRaisedInOwnCode) && !precedesAnySuccess && !isBeforeLastStart
       && secondsSince ?? 0 < HealthPolicy.longTime
     return service.isLogOnly || isFreshBug
   }

@@ -107,15 +107,17 @@ extension SymptomFacts {
   var failsEnoughRequests: Bool {
     guard symptom.isSeries || symptom.route != nil else { return false }
     // Other routes say nothing about this one, so only time lets its failures lapse.
-    let isOfRoute = symptom.kind == .failedRequests && !symptom.isOfGateway
-    if isOfRoute, !isOld, symptom.count > 1 || cameWithBug { return true }
+    let isRouteFailure = symptom.kind == .failedRequests && !symptom.isGatewayError
+    if isRouteFailure, !isOld, symptom.count > 1 || cameWithBug { return true }
     let isRecent = secondsSince.map { age in age < HealthPolicy.longTime } ?? !isFarBack
     let lapse = isRecent ? HealthPolicy.manyRecords : HealthPolicy.longSeries
     return goesOn || (symptom.isSeries && isRecent) || successesSince < lapse
   }
 
   private var cameWithBug: Bool {
-    service.symptoms.contains { error in error.isOfOwnCode && error.last.isBeside(symptom.last) }
+    service.symptoms.contains { error in
+      error.isRaisedInOwnCode && error.last.isBeside(symptom.last)
+    }
   }
 
   /// Whether the present run has lately refused requests, and the service has never served one.
@@ -132,7 +134,8 @@ extension SymptomFacts {
     let whole = (start: symptom.first, refusals: symptom.count)
     let lately = symptom.recent.prefix(1).map { start in (start, symptom.recent.count) }
     // Docker calls a container unhealthy after three failed checks.
-    let needed = symptom.isOfProbe ? HealthPolicy.minRepeats : HealthPolicy.minRefusals
+    let needed =
+      symptom.isMisdirectedHealthCheck ? HealthPolicy.minRepeats : HealthPolicy.minRefusals
     return ([whole] + lately).contains { start, refusals in
       let successes = service.successes(after: start.record)
       return successes < HealthPolicy.manyRecords

@@ -3,7 +3,7 @@ import Findings
 /// The run that a symptom belongs to.
 extension SymptomFacts {
   /// Whether all occurrences came soon after the present run began, or else the log.
-  var isOfStart: Bool {
+  var isDuringStartup: Bool {
     guard let last = symptom.last.time else {
       return symptom.first.record < HealthPolicy.manyRecords
     }
@@ -31,7 +31,7 @@ extension SymptomFacts {
 
   /// Whether a service was started afterwards, while its own has kept running.
   var precedesOnlyStartOfOther: Bool {
-    !isBeforeReady && !isOfEarlierRun && seconds(until: service.container?.started) ?? 0 <= 0
+    !isBeforeReady && !isFromEarlierRun && seconds(until: service.container?.started) ?? 0 <= 0
       && seconds(until: stack.lastStart) ?? 0 > 0
   }
 
@@ -45,7 +45,7 @@ extension SymptomFacts {
   }
 
   /// Whether it predates the present run, allowing for the engine's late start time.
-  var isOfEarlierRun: Bool {
+  var isFromEarlierRun: Bool {
     if symptom.last.record <= log.earlierRunEnd ?? -1 { return true }
     guard let container = service.container else {
       return symptom.persistence == .state && log.starts > 1 && isBeforeReady && successesSince > 0
@@ -57,8 +57,8 @@ extension SymptomFacts {
   }
 
   /// Whether the run that logged it had started well, so that another good start proves nothing.
-  var isOfStartedRun: Bool {
-    if isOfRunWithoutHead || endedWorkingRun { return true }
+  var isFromStartedRun: Bool {
+    if isFromTruncatedRun || endedWorkingRun { return true }
     let followsFirstStart = log.firstReady?.record ?? .max < symptom.first.record
     if followsFirstStart, !symptom.isAboutPeer, comesWithEachRequest { return true }
     guard isError, !symptom.isAboutPeer, let firstReady = log.firstReady, let ready = log.ready,
@@ -82,15 +82,15 @@ extension SymptomFacts {
     let hasRunGoneOn =
       seconds(from: symptom.first.time, to: end) ?? 0 > HealthPolicy.minQuiet
       && seconds(until: end) ?? 0 > HealthPolicy.sameEvent
-    let isBug = symptom.isOfOwnCode || (taskError != nil && symptom.isSeries)
+    let isBug = symptom.isRaisedInOwnCode || (taskError != nil && symptom.isSeries)
     return isNewRunUntried || (isBug && (hasRunAnswered || hasRunGoneOn))
-      || (symptom.isOfOwnCode && !hasGivenUp && !isFatal && wasLoggedLongAfterStart)
+      || (symptom.isRaisedInOwnCode && !hasGivenUp && !isFatal && wasLoggedLongAfterStart)
   }
 
   /// Whether it is an exception of a run that answered later, and whose ready line the log lacks.
   ///
   /// A run is ready before it answers, so the log was cut after the start of that run.
-  private var isOfRunWithoutHead: Bool {
+  private var isFromTruncatedRun: Bool {
     guard isError, symptom.isException, !symptom.isAboutPeer, service.isLogOnly,
       let firstReady = log.firstReady
     else { return false }
@@ -126,7 +126,7 @@ extension SymptomFacts {
 
   /// Whether the program got ready with a fault that waiting cannot end, and has served nobody.
   var isIncompleteStart: Bool {
-    guard service.isExcerpt, !isOfEarlierRun, !(isFarBack && service.endsWithWork) else {
+    guard service.isExcerpt, !isFromEarlierRun, !(isFarBack && service.endsWithWork) else {
       return false
     }
     // A peer that is late comes up by itself, but one at the wrong address never does.
@@ -136,9 +136,9 @@ extension SymptomFacts {
         (0...2).contains(symptom.last.record - other.last.record) && other.namesLoopback
       }
     let lacksModule = symptom.failureClass == .moduleMissing && symptom.isSeries
-    let isOfOnlyStart = isError && isBeforeReady && log.starts == 1 && successesSince == 0
+    let isDuringOnlyStartup = isError && isBeforeReady && log.starts == 1 && successesSince == 0
     return symptom.failureClass == .listensElsewhere
-      || (isOfOnlyStart && (isWrongAddress || lacksModule || isFailedPartOfStart))
+      || (isDuringOnlyStartup && (isWrongAddress || lacksModule || isFailedPartOfStart))
   }
 
   /// Whether a part of the program gave up with an exception, for which no peer is to blame.
@@ -157,7 +157,7 @@ extension SymptomFacts {
   }
 
   /// Whether it came only once the service, or else the stack around it, had been told to stop.
-  var isOfShutdown: Bool {
+  var isDuringShutdown: Bool {
     guard let stop = stack.stopRequests[service.name], symptom.kind == .line,
       symptom.persistence == .attempt, !isFatal, !symptom.isKnown || symptom.isAboutPeer
     else { return false }
@@ -205,7 +205,7 @@ extension SymptomFacts {
   var wasSurvived: Bool {
     guard !isFatal, !symptom.isSummary, symptom.failureClass != .outOfMemory else { return false }
     let ready = log.ready ?? Moment(record: 0)
-    let isOfGoodStart =
+    let precedesSuccessfulStart =
       symptom.first.record < ready.record && !symptom.isAboutPeer
       && (ready.record < symptom.last.record || (service.isLogOnly && !isStored))
       && (runs.startOfCrashedRun == nil || runs.isBeforeCrashedRun(ready))
@@ -213,6 +213,6 @@ extension SymptomFacts {
       log.ready != nil && other.level >= .error && !other.isRoutine && other.kind == .line
         && other.first.record > ready.record && other.last.record > symptom.last.record
     }
-    return (level == .warning || isOfGoodStart) && (runs.wasKilled || hasLaterError)
+    return (level == .warning || precedesSuccessfulStart) && (runs.wasKilled || hasLaterError)
   }
 }

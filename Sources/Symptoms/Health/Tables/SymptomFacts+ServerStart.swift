@@ -47,7 +47,7 @@ extension SymptomFacts {
 
   /// Whether it came only during the first start of a server, with which its own service started.
   var isOfFirstStartOfStack: Bool {
-    guard let own = service.startOfRun, !isOfEarlierRun else { return false }
+    guard let own = service.startOfRun, !isFromEarlierRun else { return false }
     return service.servers(missedBy: symptom).contains { server in
       guard let start = stack.serverStarts[server], start.isFirst else { return false }
       return start.covers(symptom)
@@ -63,8 +63,8 @@ extension SymptomFacts {
       return false
     }
     // The engine waits longer before each restart.
-    let patience = hasCrashed ? HealthPolicy.startPeriod : HealthPolicy.settleTime
-    return delay > -HealthPolicy.sameAttempt && age < patience
+    let gracePeriod = hasCrashed ? HealthPolicy.startPeriod : HealthPolicy.settleTime
+    return delay > -HealthPolicy.sameAttempt && age < gracePeriod
   }
 }
 

@@ -18,12 +18,12 @@ extension SymptomFacts {
       return nil
     }
     if isRefusedLoginWithinStack { return .refusedLogin }
-    guard let group = symptom.group, !symptom.isOfRefusal,
+    guard let group = symptom.group, !symptom.concernsRefusedRequest,
       service.isRunning || service.isLogOnly, service.cluster == nil
     else { return nil }
     let isFailingJob = isScheduled && symptom.hasLevel && !symptom.isRoutine && namesJob
     guard group.error.frame != nil || isFailingJob, !isJudgedWithRequests(group), !isOfStartup,
-      !isOfShutdown, !WorkSign.hangUp.isIn(group.error.message) || namesJob,
+      !isDuringShutdown, !WorkSign.hangUp.isIn(group.error.message) || namesJob,
       stack.histories[service.name]?.isStray(group, ofServer: service.acceptsRequests) != true
     else { return nil }
     return group.error.frame == nil ? .failingJob : .exception
@@ -72,7 +72,7 @@ extension SymptomFacts {
 
   /// Whether it ended with the first seconds of a program that may log no ready line.
   private var isOfStartup: Bool {
-    guard isOfStart, !goesOn else { return false }
+    guard isDuringStartup, !goesOn else { return false }
     let hadStarted = log.ready != nil || log.successes.first?.record ?? .max < symptom.last.record
     // A saved log may begin at any moment of a run.
     return work == .peer && !(hadStarted && cameAfterItsServers)

@@ -46,7 +46,7 @@ struct SymptomFacts {
   private static func level(of symptom: Symptom, in service: ServiceTimeline) -> Symptom.Level {
     let isUp = service.isRunning && service.container?.probe != .failing
     let isNonfatalScriptError = isUp && shellTools.contains(where: symptom.text.hasPrefix)
-    let isPlainRefusal = symptom.isOfRefusal && symptom.failureClass == nil
+    let isPlainRefusal = symptom.concernsRefusedRequest && symptom.failureClass == nil
     return isNonfatalScriptError || isPlainRefusal ? .note : symptom.level
   }
 
@@ -57,13 +57,13 @@ struct SymptomFacts {
   var isFatal: Bool { service.mayDie(of: symptom) }
 
   var isStored: Bool {
-    symptom.persistence == .state ? !isOfEarlierRun : symptom.persistence == .stored
+    symptom.persistence == .state ? !isFromEarlierRun : symptom.persistence == .stored
   }
 
   /// Whether it holds although it is not logged again: damage, or a notice about the whole run.
   var isLastingState: Bool {
     if isStored { return !goesOn && !isFatalAtEnd }
-    guard isBeforeReady, !isOfEarlierRun, !isReplacedByNewError else { return false }
+    guard isBeforeReady, !isFromEarlierRun, !isReplacedByNewError else { return false }
     let isNotice = level == .warning && cadence == nil && !symptom.isAboutPeer
     return isNotice || symptom.persistence == .run
   }
@@ -81,8 +81,8 @@ struct SymptomFacts {
     guard !symptom.isRoutine, isError || mayPreventStart else { return false }
     let isLast = isNearEnd && (!symptom.isOnlyWorded || successesSince == 0)
     let isKnown = symptom.isKnown && (symptom.hasLevel || isError)
-    let isOfFailedStart = isError && !symptom.isOnlyWorded && log.ready == nil
-    return isLast || isKnown || isOfFailedStart
+    let isStartupFailure = isError && !symptom.isOnlyWorded && log.ready == nil
+    return isLast || isKnown || isStartupFailure
   }
 
   /// The wait of the service's start, if this line announces it or is the output of its loop.

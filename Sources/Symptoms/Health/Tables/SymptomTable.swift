@@ -93,7 +93,7 @@ enum SymptomTable {
     Row(healthCheckRule, .background, when: \.isCausedByHealthCheck),
     // `the tariff table is not loaded` comes with each 500 of the proxy, among many ordinary lines.
     Row("began-with-outage", .current) { facts in
-      facts.beganWithOutage && !facts.isOfEarlierRun && !facts.hasCrashed
+      facts.beganWithOutage && !facts.isFromEarlierRun && !facts.hasCrashed
     },
     // `Dump failed` at 23:00 of each day.
     Row("fails-each-day", .current) { facts in !facts.hasCrashed && facts.failsEachDay },
@@ -121,11 +121,11 @@ enum SymptomTable {
     // A stranger's login is refused every two minutes.
     Row("outside-client", .background, when: \.isAboutOutsideClient),
     // nginx misses the file of each path that a scanner guesses.
-    Row("scanner", .background, when: \.symptom.isOfScan),
+    Row("scanner", .background, when: \.symptom.isFromScanner),
     // A database logs each duplicate key that its client answers with 409.
     Row("routine", .background, when: \.isBackgroundError),
     // `ECONNREFUSED` while `docker compose stop` ends a server before its client.
-    Row("during-shutdown", .background, when: \.isOfShutdown),
+    Row("during-shutdown", .background, when: \.isDuringShutdown),
 
     // MARK: Does the work succeed again?
 

@@ -165,8 +165,8 @@ package struct ServiceTimeline: Equatable, Sendable {
 
   /// Whether a symptom is fatal to the program; PostgreSQL calls each refused login fatal.
   func mayDie(of symptom: Symptom) -> Bool {
-    let isOfOneClient = symptom.isRoutine || symptom.failureClass?.isAboutClient == true
-    return symptom.level == .fatal && (log.ready == nil || !isOfOneClient)
+    let concernsOneClient = symptom.isRoutine || symptom.failureClass?.isAboutClient == true
+    return symptom.level == .fatal && (log.ready == nil || !concernsOneClient)
   }
 
   /// Whether it is a server, by its ports, its requests or its ready line.

@@ -93,13 +93,13 @@ package struct Symptom: Equatable, Sendable {
   /// It is a departure that no refused request shows.
   package var isNewComplaint = false
   /// It reports a request that got a 4xx status, or comes only with the mistakes of some clients.
-  package var isOfRefusal = false
+  package var concernsRefusedRequest = false
   /// It is about an unknown path that a scanner has tried.
-  package var isOfScan = false
+  package var isFromScanner = false
   /// Its requests are health checks of a path that does not exist.
-  package var isOfProbe = false
+  package var isMisdirectedHealthCheck = false
   /// Its requests got 502, 503 or 504, which say nothing about their routes.
-  package var isOfGateway = false
+  package var isGatewayError = false
   /// Its requests got no answer before their clients gave up.
   package var isAbandoned = false
   /// Its record names `localhost` or a loopback address with a port.
@@ -136,7 +136,7 @@ package struct Symptom: Equatable, Sendable {
   var isRequests: Bool { kind == .failedRequests || kind == .refusedRequests }
   /// Whether it sums up refusals, of which none marks its route as broken.
   var isMixedRefusals: Bool { kind == .refusedRequests && route == nil }
-  var isOfOwnCode: Bool { group?.error.frame != nil && !isAboutPeer }
+  var isRaisedInOwnCode: Bool { group?.error.frame != nil && !isAboutPeer }
   var isSeries: Bool { count >= HealthPolicy.minRepeats }
 
   /// Whether only its words make it an error, which they also do in `parity error corrected`.

@@ -38,8 +38,8 @@ struct CauseOrder {
     guard cause.confidence > .possible else { return nil }
     if let stage = Self.stagesByID[cause.id] { return stage }
     if pausedClients.contains(cause.service ?? "") { return .afterwards }
-    let isOfCluster: Bool = cause.group == .weaviate || nodes.contains(cause.service ?? "")
-    return isOfCluster ? Self.stagesByClass[cause.failureClass] : nil
+    let concernsCluster: Bool = cause.group == .weaviate || nodes.contains(cause.service ?? "")
+    return concernsCluster ? Self.stagesByClass[cause.failureClass] : nil
   }
 
   /// The causes with a stage change places among themselves; all others stay where they are.

@@ -18,7 +18,7 @@ extension Candidate {
     candidate.error = DecisiveLine(
       service: "api", evidence: Evidence(source: "api.log", line: line))
     candidate.risk = Risk(pending: cause.id, "", command: nil)
-    guard candidate.isOfFile else { return candidate }
+    guard candidate.isFromPatternFile else { return candidate }
     let base = EvidenceBase()
     candidate.text = PassageContext(base: base, observations: Observations(base))
     candidate.consequences = []

@@ -29,9 +29,11 @@ struct ContainerChangesTests {
     ("/tmp/view-cache/1f3a", false, true), ("/app/cache/uploads.zip", true, false),
     ("/app/orders.json", true, false), ("/etc/ssh/ssh_host_rsa_key", true, false),
   ])
-  func onlyCachesAndSettingsOfTheStartAreWrittenAgain(path: String, isOfStart: Bool, isAgain: Bool)
-  {
-    #expect(ContainerChanges.isWrittenAgain(path, isOfStart: isOfStart) == isAgain)
+  func onlyCachesAndSettingsOfTheStartAreWrittenAgain(
+    path: String, wasWrittenAtStartup: Bool, isAgain: Bool
+  ) {
+    #expect(
+      ContainerChanges.isWrittenAgain(path, wasWrittenAtStartup: wasWrittenAtStartup) == isAgain)
   }
 
   @Test(arguments: [([], "/app/files"), (["/app/files/big"], "/app/files/a")])

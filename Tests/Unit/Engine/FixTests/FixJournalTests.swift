@@ -38,8 +38,8 @@ struct FixJournalTests {
   }
 
   @Test(arguments: [("newer", false), ("new", true)])
-  func whatCannotBeUndoneIsSavedAsPlainText(now: String, isOfCluster: Bool) throws {
-    try edit("old", "new", isFinal: isOfCluster)
+  func whatCannotBeUndoneIsSavedAsPlainText(now: String, concernsCluster: Bool) throws {
+    try edit("old", "new", isFinal: concernsCluster)
     try folder.write("a.conf", now)
     let failure = #expect(throws: FixFailure.self) { try journal.undo("shop") }
     let copy = try #require(failure?.reason.split(separator: " ").last)

@@ -51,7 +51,7 @@ struct PendingChangesTests {
     let project = ComposeProject { $0 == "compose.yaml" ? Array(file.utf8) : nil }
     let pending = PendingChanges(of: container, in: project)
     #expect((pending.dataLeftBehind != nil) == isLeft)
-    #expect(pending.changes.contains(where: \.isOfVolume) == isLeft)
+    #expect(pending.changes.contains(where: \.replacesVolume) == isLeft)
   }
 
   @Test func aContainerMadeFromTheFileHasNone() { #expect(changes { _ in }.isEmpty) }

@@ -196,7 +196,7 @@ extension MadeTimeline.Entry {
   static let work = line("sold a ticket")
   static let stopRequest = line("received SIGTERM")
   static let error = bad("the ledger is behind")
-  static let badGateway = bad("502") { ($0.kind, $0.isOfGateway) = (.failedRequests, true) }
+  static let badGateway = bad("502") { ($0.kind, $0.isGatewayError) = (.failedRequests, true) }
   static let fatal = bad("the ledger is gone", .fatal)
 
   static func bad(

@@ -114,11 +114,11 @@ struct RunStartTests {
   }
 
   @Test(arguments: [(8.0, true), (40, false)])
-  func anEndedRefusalBelongsToTheStartOnlyIfItCameThen(second: Double, isOfStart: Bool) {
+  func anEndedRefusalBelongsToTheStartOnlyIfItCameThen(second: Double, isDuringStartup: Bool) {
     let down = MadeTimeline.Entry.bad("DOWN", .error, .connectionRefused) { $0.isEnded = true }
     let services = [Self.client.logs(down, at: [second]), Self.server().logs(.ready, at: [10])]
     let client = MadeTimeline.health(services, at: 100).services["api"]
-    #expect(client?.missedOnlyStartingServers == isOfStart)
+    #expect(client?.missedOnlyStartingServers == isDuringStartup)
   }
 }
 

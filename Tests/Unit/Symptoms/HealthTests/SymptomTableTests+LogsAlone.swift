@@ -196,12 +196,14 @@ extension SymptomTableTests {
       "cannot-go-on"),
     Case(
       "a 404 at the level of an error",
-      server.logs(.bad("404") { $0.isOfRefusal = true }, every: 1, 30...40), at: 40, .minor,
+      server.logs(.bad("404") { $0.concernsRefusedRequest = true }, every: 1, 30...40), at: 40,
+      .minor,
       "single"),
     Case(
       "a known error with a 401",
       server.logs(
-        .bad("401", .error, .settingMissing) { $0.isOfRefusal = true }, every: 1, 30...40), at: 40,
+        .bad("401", .error, .settingMissing) { $0.concernsRefusedRequest = true }, every: 1, 30...40
+      ), at: 40,
       .current, "repeats"),
     Case("a hint of a ready server", piped.logs(hint, at: [30]), at: 30, .minor, "single"),
     Case(

@@ -81,7 +81,7 @@ extension SymptomTableTests {
       at: 120, .past, again),
     Case(
       "the missing files of a scan",
-      server.logs(.bad("no file") { $0.isOfScan = true }, every: 1, 30...40),
+      server.logs(.bad("no file") { $0.isFromScanner = true }, every: 1, 30...40),
       at: 40, .background, "scanner"),
     Case(
       "an error that only reports the mistakes of clients",

@@ -77,7 +77,7 @@ struct IDCatalog {
   private func page(of cause: Cause) -> ExplanationPage {
     var page = ExplanationPage(id: cause.id, title: Self.withoutPlaceholders(cause.title))
     page.paragraphs = cause.explanation.compactMap(Self.general)
-    if cause.isOfRule {
+    if cause.isFromRule {
       page.add("Matches", library.signature(cause.id)?.match.map(\.text) ?? [])
     } else {
       page.add("Evidence", cause.evidence.map { described($0.finding) })

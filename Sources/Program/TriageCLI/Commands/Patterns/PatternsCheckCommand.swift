@@ -71,7 +71,7 @@ enum PatternsCheckCommand: Command {
 
   private static func missingAdvice(_ knowledge: TriageKnowledge) -> [String] {
     let advised = knowledge.causes.causes.filter { cause in
-      !cause.isOfRule && (cause.remedy != nil || cause.nextCheck != nil)
+      !cause.isFromRule && (cause.remedy != nil || cause.nextCheck != nil)
     }
     let explained = Set(advised.flatMap(\.evidence).map(\.finding))
     return RuleCheck.signaturesWithoutAdvice(in: knowledge.library, explained: explained)

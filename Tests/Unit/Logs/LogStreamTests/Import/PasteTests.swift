@@ -7,10 +7,10 @@ struct PasteTests {
   private typealias Samples = PasteSamples
 
   @Test(arguments: [(" 0a1b2c3d4e5f Pull complete", true), ("sold a book", false)])
-  func aLongPullBehindAnotherLineIsComposeOutput(line: String, isOfCompose: Bool) {
+  func aLongPullBehindAnotherLineIsComposeOutput(line: String, isFromCompose: Bool) {
     let lines = ["it will be ignored", " db Pulling"] + [String](repeating: line, count: 40)
     let style = PasteStyle(head: Array(lines.joined(separator: "\n").utf8))
-    #expect((style?.isComposeOutput == true) == isOfCompose)
+    #expect((style?.isComposeOutput == true) == isFromCompose)
   }
 
   @Test(arguments: PasteSamples.withPrefixes)

@@ -204,7 +204,7 @@ struct BriefingTests {
     let note = untied.assumeProject { nil }
     let briefings = [untied.modelBriefing(), untied.briefing()].map(\.briefing.excerpts)
     #expect(note?.contains("nothing shows") == true)
-    #expect(briefings.map { excerpts in excerpts.contains(where: \.isOfFile) } == [true, false])
+    #expect(briefings.map { excerpts in excerpts.contains(where: \.quotesFile) } == [true, false])
   }
 
   @Test(arguments: [true, false])

@@ -72,8 +72,8 @@ struct GeneratedDayTests {
       return row.line?.service ?? "" != "db" && !row.isLineInHeadline
     }
     // A database that lacks a column works, and its client is the root.
-    let isOfClient = row.outage?.line?.failureClass == .databaseNotPrepared
-    guard row.incident.root == fault.root || isOfClient else { return false }
+    let isClientError = row.outage?.line?.failureClass == .databaseNotPrepared
+    guard row.incident.root == fault.root || isClientError else { return false }
     if fault.error.isEmpty { return true }
     // A known cause is the title, and its error is quoted below the table.
     let quote = row.incident.cause.isTitle ? row.lineText(width: 400) ?? "" : ""
