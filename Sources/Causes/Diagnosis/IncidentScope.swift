@@ -35,7 +35,9 @@ struct IncidentScope {
       whole.findings.all.filter { finding in
         guard !refuted.contains(finding), !whole.isUnrelatedVariable(finding),
           !whole.isNotInForce(finding),
-          incident == nil || !whole.isBetweenOthers(finding, than: members)
+          incident == nil || !whole.isBetweenOthers(finding, than: members),
+          incident == nil || !finding.concernsOnlyOwnFiles
+            || members.contains(finding.service ?? "")
         else { return false }
         guard let name = finding.service else {
           return isMain || finding.kind == .compose || finding.kind == .container
@@ -200,6 +202,9 @@ extension EvidenceBase {
 }
 
 extension Finding {
+  /// Whether it can explain only an error of its own service, since no other sees those files.
+  fileprivate var concernsOnlyOwnFiles: Bool { id == "container/mount-over-workdir" }
+
   /// The name of its subject, if that is a service.
   package var service: String? { subject?.kind == .service ? subject?.name : nil }
 }
