@@ -91,7 +91,9 @@ package struct RemedyAdvisor {
         if !cause.isServiceCertain { entry.service = Self.service(changedBy: own, of: scored) }
         // Two causes may share their steps, which are listed once.
         let unedited = choice.chosen(over: own).remedy ?? own
-        if written.contains(where: unedited.hasSameSteps) { break }
+        // A class of failures gets its step only later, from the place of its own error.
+        let isStillGeneral = scored.group == .failureClass && unedited.steps.isEmpty
+        if !isStillGeneral, written.contains(where: unedited.hasSameSteps) { break }
         written.append(unedited)
         scored.service = entry.service ?? cause.score.service
         let comparison = StackComparison(of: scored, rule: cause.rule, text, planner?.evidence)

@@ -1,0 +1,7 @@
+services:
+  store:
+    image: acme/store
+    command: -config.file=./store-config.yaml
+  agent:
+    image: acme/agent
+    command: -config.file=./agent-config.yaml
