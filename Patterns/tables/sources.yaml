@@ -71,7 +71,8 @@
 - name: launchers
   words: ["SpringApplication.run(", "runApplication<", "Quarkus.run(", "Micronaut.run(",
     "execute_from_command_line(", "get_wsgi_application(", "get_asgi_application(", "uvicorn.run(",
-    "exit(main())", "Rails.application.initialize!", "app.Run()", "hain.doFilter(", "await call_next("]
+    "exit(main())", "Rails.application.initialize!", "app.Run()", "hain.doFilter(", "await call_next(",
+    "Application.main("]
 
 # ExactSearch: the word before a name that is being defined.
 - name: defining

@@ -85,10 +85,21 @@ extension ProjectSources {
     if !isQuoted, let moved = line(near: number, of: path, among: logged) {
       return Lead(kind: .movedPosition, file: path, line: moved, isDistinct: true)
     }
+    guard isQuoted || depth > 1 || !hasFolder(of: mention) else { return nil }
     let isDistinct = isQuoted || depth > 2 || (depth == 2 && !Self.hasUsualName(path))
-    return Lead.isLauncher(code)
+    // The call may span several lines, or have moved; a frame of Java still names its method.
+    let frames = logged.filter { frame in frame.contains("(\(path.lastPathPart ?? path):\(number))")
+    }
+    return Lead.isLauncher(code) || frames.contains(where: Lead.isLauncher)
       ? Lead(kind: .launcher, file: path, line: number, isDistinct: isDistinct)
       : Lead(kind: .position, file: path, line: number, isDistinct: isDistinct)
+  }
+
+  /// Whether the project has the last two folders of a logged path, so that its file would lie there.
+  private func hasFolder(of mention: FileMention) -> Bool {
+    let folders = mention.path.split(separator: "/").dropLast().suffix(2)
+    let ending = "/" + folders.joined(separator: "/") + "/"
+    return folders.count == 2 && paths.contains { path in ("/" + path).contains(ending) }
   }
 
   /// The file that a mention means; `logged` has the lines of its trace, without indentation.

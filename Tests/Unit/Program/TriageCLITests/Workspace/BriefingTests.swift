@@ -110,6 +110,16 @@ struct BriefingTests {
       !text.contains("api/routes.yml:1") && !text.contains("App.java:1"), "\(text)")
   }
 
+  @Test(arguments: [("shop/billing", false), ("srv/site", true)])
+  func aNamesakeIsNotTheFileOfAFolderThatTheProjectHas(folder: String, isNamed: Bool) throws {
+    try project.save("api/shop/billing/other.py", "pass\n")
+    try project.save("api/shop/core/rates.py", "import json\n")
+    let text = try report(
+      "Traceback (most recent call last):\n  File \"/\(folder)/rates.py\", line 1, in <module>\n    zone = zones[name]\nKeyError: 'north'"
+    )
+    #expect(text.contains("core/rates.py") == isNamed, "\(text)")
+  }
+
   @Test(arguments: [("require('./prices')", true), ("show('./prices')", false)])
   func theImportOfAMissingFileIsThePlace(code: String, isMarked: Bool) throws {
     try project.save("api/boot.js", code + "\n")
