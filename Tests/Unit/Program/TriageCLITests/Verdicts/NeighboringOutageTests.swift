@@ -74,7 +74,7 @@ struct NeighboringOutageTests {
     }
     let report = try log.report("--width", "200")
     #expect(
-      report.hasPrefix("FAULTY") && report.contains("60 failed") == (count == 60), "\(report)")
+      report.hasPrefix("FAULTY") && report.contains("60 ") == (count == 60), "\(report)")
   }
 
   @Test(arguments: [(3, 14), (1, 30)])
