@@ -5,6 +5,7 @@ rules:
     match:
       - 'connect ECONNREFUSED {ip}:{port}'
       - 'connect ECONNREFUSED {path}'
+      - 'Error occurred while proxying request {} to {url} [ECONNREFUSED]'
       - 'dial tcp {ip}:{port}: connect: connection refused'
       - 'Connection refused'
       - '[Errno 111] Connect call failed ({address})'

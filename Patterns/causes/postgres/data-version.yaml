@@ -33,6 +33,7 @@ remedy:
           command: &version "{postgres.run:sh} -c 'cat /dev/null $(find /var/lib/postgresql -name PG_VERSION | head -1)'"
         - do: 'Check which version created the data, and set the image to that major version'
           command: *version
+        - do: 'Run the version that created the data. If there is no data yet and the image is version 18 or later, mount the volume at /var/lib/postgresql'
     - do: 'Recreate the container; the volume is kept'
       operation: recreate
       of: postgres

@@ -1,4 +1,4 @@
-title: "A client's Redis password is wrong or missing"
+title: 'A client and Redis disagree about the password'
 explanation: >-
   The client sends no password or a wrong one, or it sends one although Redis has none. If Redis has
   named users (ACLs), the user name must match too.

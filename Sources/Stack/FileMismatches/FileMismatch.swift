@@ -43,6 +43,8 @@ package struct FileMismatch {
   package var correction: FileCorrection?
   /// False where the base image or a `RUN` could make it wrong.
   package private(set) var isCertain: Bool = true
+  /// Whether its step only restates the error, so that a rule's fix for that error says more.
+  package var hasGeneralStep: Bool = false
 
   init(_ kind: Kind, _ statement: String, at place: Place?) {
     self.kind = kind

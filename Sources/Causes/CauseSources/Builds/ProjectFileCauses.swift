@@ -85,6 +85,7 @@ extension ObservedStack {
       confidence: mismatch.isCertain ? .confirmed : .likely,
       failureClass: mismatch.kind.failureClass)
     candidate.cause.places = [mismatch.place].compactMap(\.self)
+    candidate.hasGeneralAdvice = mismatch.hasGeneralStep
     candidate.repair = mismatch.correction.map { correction in
       .corrected(correction, service: service)
     }

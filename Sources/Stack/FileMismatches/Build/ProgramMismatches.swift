@@ -97,8 +97,11 @@ struct ProgramMismatches {
       at: named ?? image.place(of: image.from, marking: state.base.text))
     // A word of the start command may be misspelt, or a program of the project.
     guard named == nil || process.step != nil else { return mismatch.asLikely }
-    return mismatch.corrected("Install the package that has \(name) in \(image.dockerfile.path)")
+    var general =
+      mismatch.corrected("Install the package that has \(name) in \(image.dockerfile.path)")
       .asLikely
+    general.hasGeneralStep = error.kind == .library
+    return general
   }
 
   /// The entrypoint of Node's image gives a command that is not in `PATH` to node, as a file.
