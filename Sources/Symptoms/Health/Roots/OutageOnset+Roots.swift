@@ -17,7 +17,7 @@ extension OutageOnset {
 
   /// Whether a connection leads from the front to a service: by its settings, requests or errors.
   func mayCause(_ name: String, isMeant: Bool = false) -> Bool {
-    if let reach { return reach.contains(name) }
+    if let reach { return reach.contains(name) || failsForClient(name, among: reach) }
     guard name != outage.front, let activity = service(name)?.activity else { return true }
     let urls = ["://\(outage.front)/", "://\(outage.front):"]
     let failing = activity.routes.filter { $0.failures.count > 0 }
@@ -27,6 +27,12 @@ extension OutageOnset {
       || activity.failures.kept.contains(where: isSeriesWithin)
       || lines.contains { line in line.symptom.peers.contains(name) }
       || !worksMeanwhile(activity) && (isMeant || errorPoints(to: name))
+  }
+
+  /// Whether a client's errors name a server that no setting does, and that server keeps logging errors too.
+  private func failsForClient(_ name: String, among clients: [String]) -> Bool {
+    lines.contains { line in clients.contains(line.name) && line.symptom.peers.contains(name) }
+      && lines.contains { line in line.name == name && line.symptom.isSeries && !line.isAside }
   }
 
   /// Whether an error has its name or its words, or is about a server without naming one.
