@@ -14,7 +14,7 @@ extension OutageOnset {
     guard let first = outage.first, let last = outage.last, isDeployment else { return false }
     // A server that answers with errors has started, even if its log is gone.
     let isAnswered =
-      !unlogged.isEmpty
+      (!unlogged.isEmpty || followsFault && precedesOther)
       && service(outage.front).map { $0.isProxy && !$0.activity.hasGatewayErrors(in: outage) }
         == true
     let limit =
@@ -36,6 +36,13 @@ extension OutageOnset {
   private var followsFault: Bool {
     neighbors.contains { other in
       abs(outage.failures.first.seconds(since: other.last) ?? .infinity) <= OutagePolicy.lag
+    }
+  }
+
+  /// Whether other failures follow at once, as those of the rollback that ends a bad release do.
+  private var precedesOther: Bool {
+    neighbors.contains { other in
+      abs(other.first.seconds(since: outage.failures.last) ?? .infinity) <= OutagePolicy.lag
     }
   }
 

@@ -65,4 +65,37 @@ struct ProxyOutageTests {
     #expect(
       rows.count == 1 && rows[0].contains("nginx, since its restart: limiting requests"), "\(rows)")
   }
+
+  @Test(arguments: [(24, ["api was failed"]), (8, [])])
+  func aReleaseThatAnswersWithErrorsUntilItsRollbackIsNoInterruption(seconds: Int, told: [String])
+    throws
+  {
+    let release = 103..<103 + seconds
+    let deployments = [100..<103, release.upperBound..<release.upperBound + 3]
+    var log = traffic { route, second in
+      route != "/cart"
+        ? 200 : deployments.joined().contains(second) ? 502 : release.contains(second) ? 500 : 200
+    }
+    for gap in deployments { log.add("api-1", at: gap.upperBound, "Server listening on port 8000") }
+    #expect(try log.told() == told)
+  }
+
+  @Test(arguments: [("http://labels:8080/render", "labels"), ("the printer", "api")])
+  func anErrorCanNameAServerThatNoSettingDoes(target: String, root: String) throws {
+    var stack = MadeStack()
+    for service in ["api", "db", "labels"] { stack.add(service) }
+    stack.files["compose.yaml"] =
+      "services:\n  api: {image: shop, depends_on: [db]}\n  db: {image: shop}\n  labels: {image: shop}\n"
+    for second in 0..<300 {
+      let isBroken = (100..<130).contains(second)
+      stack.log(
+        "labels", at: second, isBroken ? "ERROR the font is unreadable" : "rendered a label")
+      if isBroken { stack.log("api", at: second, "ERROR the request to \(target) failed") }
+      stack.log(
+        "api", at: second, #"10.0.0.1 - - "GET /label HTTP/1.1" \#(isBroken ? 500 : 200) 1"#)
+    }
+    let recovered = try stack.json()["recovered"] as? [[String: Any]]
+    let outage = recovered?.first { incident in incident["failedRequests"] as? Int == 30 }
+    #expect(outage?["root"] as? String == root)
+  }
 }
