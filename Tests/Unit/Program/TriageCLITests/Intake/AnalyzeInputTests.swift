@@ -6,7 +6,8 @@ import Testing
 
 /// What `analyze` says about input that is missing, empty, damaged or nothing it knows.
 struct AnalyzeInputTests {
-  private static let terminal = Terminal(environment: [:], outputIsTerminal: false)
+  private static let terminal = Terminal(
+    environment: ["LOGTRIAGE_DOCKER": "/no/such/docker"], outputIsTerminal: false)
 
   private static func analyze(_ arguments: [String]) -> CommandLineProgram.Outcome {
     AnalyzeCommand.run(arguments: arguments, terminal: terminal)
@@ -38,9 +39,7 @@ struct AnalyzeInputTests {
   func aFirstWordWithASlashIsAPath(word: String, status: Int32, message: String) {
     let outcome = CommandLineProgram.dispatch([word], terminal: Self.terminal)
     #expect(outcome.status == status)
-    // A user who may not ask the engine about a name is told that instead.
-    let isDenied = status == 2 && outcome.errors.contains("join the group docker")
-    #expect(outcome.errors.contains(message) || isDenied, "\(outcome.errors)")
+    #expect(outcome.errors.contains(message), "\(outcome.errors)")
   }
 
   @Test func theRestIsAnalysedBesideAMissingPath() throws {
