@@ -81,6 +81,7 @@ package struct LogEvent {
   package var isNote: Bool { record.level ?? .warning < .warning && reasons.isEmpty }
 
   /// The level of its header; some servers write the reason of their end at that of a note.
+  @inline(__always)
   package var recordLevel: LineLevel { LineLevel(record.level) ?? (isNote ? .quiet : .unknown) }
 
   /// A comparison of marks would cost two calls, since their type is of another module.

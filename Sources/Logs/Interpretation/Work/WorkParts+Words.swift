@@ -4,14 +4,11 @@ import Rules
 
 /// The general reader of plain lines: a method, a path, a status and a duration, in any order.
 extension WorkParts {
-  /// What stands before a word, which decides whether a number is a status.
-  private enum Previous: UInt64 {
-    case path, status, value
-    /// A word that announces a status, such as `responded`, or HAProxy's timers.
-    case announcement
-    /// A word that the number belongs to, as in `user 500`.
-    case noun
-  }
+  private static let maxLineBytes = 4096
+  /// The most words that a shape remembers; later ones are searched in each line.
+  private static let maxSteps = 16
+  /// The length of a short container id.
+  private static let minIDLength = 12
 
   private static let isSeparator: [Bool] = (UInt8.min...UInt8.max).map { byte in
     byte <= 0x20 || "\"',;|=()[]{}<>\\".utf8.contains(byte)
@@ -30,90 +27,173 @@ extension WorkParts {
   }
 
   mutating func read(words whole: ByteText, _ columns: inout StatusColumns) {
-    let line = whole[0..<4096]
-    var (previous, end, wordsInRow, column) = (Previous.value, 0, 0, FNV.offsetBasis)
-    var key: (name: ByteText, isAssigned: Bool)?
-    // A number that only its position makes a status.
-    var unnamed: (status: Int, isNextToMethod: Bool)?
-    while let range = Self.word(in: line, from: end, skipsQuotes: isPastStatus) {
-      let duration = line.byte(range.lowerBound).isDigit ? line.duration(at: range.lowerBound) : nil
-      let isAfterBlank = range.lowerBound == end + 1 && line.byte(end) == 0x20
-      end = max(range.upperBound, duration?.end ?? 0)
-      let word = line[range.lowerBound..<end]
-      let before = exchange(&previous, with: .value)
-      column = FNV.combine(column, before.rawValue * 2 + (method == nil ? 0 : 1))
-      let name = key.take()
-      let mark = line.byte(line.end(from: end) { $0 == 0x22 || $0 == 0x27 })
-      if method == nil, word.byte(word.count - 1).isUpper, word.isMethod {
-        // A message that suggests a request does not tell of one.
-        if line[max(0, range.lowerBound - 10)..<range.lowerBound].contains("e.g.") { return }
-        method = word
-      } else if word.isPath {
-        guard name.map({ take(word, under: $0.name) }) != true else { continue }
-        if method == nil { possiblePath = word } else { path = path ?? word }
-        if path?.equals(word) == true { previous = .path }
-      } else if word.hasPrefix("HTTP/") {
-        hasProtocol = true
-        if before == .path, mark != UInt8(ascii: ",") { previous = .path }
-      } else if let name, mark != UInt8(ascii: "="),
-        take(word, under: name.name) || name.isAssigned
-      {
-        continue
-      } else if let duration {
-        seconds = seconds ?? duration.seconds
-      } else if status == nil, !isCommonLog, word.end(from: 0, while: \.isDigit) == word.count {
-        guard !Self.isAmount(endingAt: end, in: line) || before == .path else { continue }
-        if hasProtocol, path != nil { hasPlaceForStatus = true }
-        // Only a bare number speaks against its column: not `12 items`, or 0 for no response.
-        let isLabelled = before == .noun || line.byte(end) == 0x20 && line.byte(end + 1).isLower
-        guard word.status != nil || !isLabelled && !word.hasPrefix("0") else { continue }
-        let isAdmitted = before == .announcement || columns.admits(word.status, in: column)
-        guard let number = word.status else { continue }
-        guard isAdmitted else {
-          hasPlaceForStatus = true
-          continue
+    read(restOf: whole[0..<Self.maxLineBytes], from: WordCursor(), &columns) { _, _, _ in }
+  }
+
+  /// Reads a line by the `steps` of its shape, which lead to the words whose digits may matter.
+  ///
+  /// Where a value leads elsewhere than in the line that gave the steps, the rest is read word by word.
+  mutating func read(
+    words whole: ByteText, steps: inout [WordStep]?, _ columns: inout StatusColumns
+  ) {
+    let line = whole[0..<Self.maxLineBytes]
+    var cursor = WordCursor()
+    guard let known = steps else {
+      var found: [WordStep] = []
+      read(restOf: line, from: cursor, &columns) { before, word, after in
+        guard found.count < Self.maxSteps, Self.mayBeField(word, in: line, after: before) else {
+          return
         }
-        let followsNoun = before == .noun && (isAfterBlank || name != nil && method != nil)
-        if before == .path {
-          (status, previous) = (number, .status)
-        } else if before == .announcement, Self.isUsual(number) {
-          possibleStatus = possibleStatus ?? number
-        } else if Self.isUsual(number), !followsNoun, unnamed == nil || method == nil,
-          !line.hasPrefix("[", at: end - 4) || !line.byte(end - 5).isLetter
-        {
-          unnamed = (number, method == nil)
-        }
-      } else if word.byte(0).isLetter {
-        if mark == UInt8(ascii: "=") || mark == UInt8(ascii: ":") {
-          key = (word, mark == UInt8(ascii: "="))
-        }
-        previous = Self.role(ofWord: word)
-        wordsInRow = before == .noun && isAfterBlank && word.byte(0).isLower ? wordsInRow + 1 : 1
-        if wordsInRow > 3 { hasSentence = true }
-        // Only pairs, a host and a reason such as `Not Found` may stand between a status and its method.
-        let isReason = word.equals("OK") || word.byte(0).isUpper && word.byte(1).isLower
-        if method == nil, key?.isAssigned != true, !isReason {
-          let isHost =
-            unnamed != nil && (client != nil || word.contains(".")) && line.contains(" HTTP/")
-          if !isHost { unnamed = nil }
-        }
-      } else if word.byte(0).isDigit || Self.isAddress(word) {
-        previous = readNumbers(word, after: before)
-      } else if before != .noun, word.count <= 3, line.byte(end) != 0x22 {
-        // An arrow or a dash separates nothing, but `"-"` is an empty value.
-        previous = before
+        found.append(WordStep(from: cursor, to: before, word: word))
+        cursor = after
       }
+      steps = found
+      return
     }
-    if let unnamed, unnamed.isNextToMethod || seconds != nil {
-      possibleStatus = possibleStatus ?? unnamed.status
+    for step in known {
+      guard step.from == cursor else { break }
+      cursor = step.to
+      read(word: step.word, of: line, &cursor, &columns)
     }
+    read(restOf: line, from: cursor, &columns) { _, _, _ in }
+  }
+
+  /// False for a word that only moves the cursor, and does so alike in all lines of its shape.
+  private static func mayBeField(_ range: Range<Int>, in line: ByteText, after cursor: WordCursor)
+    -> Bool
+  {
+    guard cursor.key.isEmpty, cursor.unnamedStatus == nil else { return true }
+    guard !isID(at: range.lowerBound, in: line) else { return false }
+    let word = line[range]
+    let hasDigit = word.end(from: 0) { byte in !byte.isDigit } < word.count
+    return hasDigit || word.isMethod || word.isPath || word.hasPrefix("HTTP/")
+  }
+
+  @inline(__always)
+  private mutating func read(
+    restOf line: ByteText, from start: WordCursor, _ columns: inout StatusColumns,
+    observe: (_ before: WordCursor, _ word: Range<Int>, _ after: WordCursor) -> Void
+  ) {
+    var cursor = start
+    while let word = Self.word(in: line, from: cursor.end, skipsQuotes: isPastStatus) {
+      let before = cursor
+      read(word: word, of: line, &cursor, &columns)
+      observe(before, word, cursor)
+    }
+    if cursor.hasSentence { hasSentence = true }
+    if cursor.isStatusBeforeMethod || seconds != nil {
+      possibleStatus = possibleStatus ?? cursor.unnamedStatus
+    }
+  }
+
+  private mutating func read(
+    word range: Range<Int>, of line: ByteText, _ cursor: inout WordCursor,
+    _ columns: inout StatusColumns
+  ) {
+    defer { (cursor.hasMethod, cursor.isPastStatus) = (method != nil, isPastStatus) }
+    let isID = Self.isID(at: range.lowerBound, in: line)
+    let isNumber = !isID && line.byte(range.lowerBound).isDigit
+    let duration = isNumber ? line.duration(at: range.lowerBound) : nil
+    let isAfterBlank = range.lowerBound == cursor.end + 1 && line.byte(cursor.end) == 0x20
+    let end = max(range.upperBound, duration?.end ?? 0)
+    let word = line[range.lowerBound..<end]
+    let before = exchange(&cursor.previous, with: .value)
+    let key = line[exchange(&cursor.key, with: 0..<0)]
+    let isAssigned = exchange(&cursor.isKeyAssigned, with: false)
+    cursor.end = end
+    cursor.column = FNV.combine(cursor.column, before.rawValue * 2 + (method == nil ? 0 : 1))
+    let mark = line.byte(line.end(from: end) { $0 == 0x22 || $0 == 0x27 })
+    if method == nil, word.byte(word.count - 1).isUpper, word.isMethod {
+      // A message that suggests a request does not tell of one.
+      if line[max(0, range.lowerBound - 10)..<range.lowerBound].contains("e.g.") {
+        (cursor.end, cursor.unnamedStatus) = (line.count, nil)
+      } else {
+        method = word
+      }
+    } else if word.isPath {
+      guard key.isEmpty || !take(word, under: key) else { return }
+      if method == nil { possiblePath = word } else { path = path ?? word }
+      if path?.equals(word) == true { cursor.previous = .path }
+    } else if word.hasPrefix("HTTP/") {
+      hasProtocol = true
+      if before == .path, mark != UInt8(ascii: ",") { cursor.previous = .path }
+    } else if !key.isEmpty && mark != UInt8(ascii: "=") && (take(word, under: key) || isAssigned)
+      || isID
+    {
+      return
+    } else if let duration {
+      seconds = seconds ?? duration.seconds
+    } else if status == nil, !isCommonLog, word.end(from: 0, while: \.isDigit) == word.count {
+      guard let number = admittedStatus(word, in: line, after: before, cursor, &columns) else {
+        return
+      }
+      let followsNoun = before == .noun && (isAfterBlank || !key.isEmpty && method != nil)
+      if before == .path {
+        (status, cursor.previous) = (number, .status)
+      } else if before == .announcement, Self.isUsual(number) {
+        possibleStatus = possibleStatus ?? number
+      } else if Self.isUsual(number), !followsNoun, cursor.unnamedStatus == nil || method == nil,
+        !line.hasPrefix("[", at: end - 4) || !line.byte(end - 5).isLetter
+      {
+        (cursor.unnamedStatus, cursor.isStatusBeforeMethod) = (number, method == nil)
+      }
+    } else if word.byte(0).isLetter {
+      if mark == UInt8(ascii: "=") || mark == UInt8(ascii: ":") {
+        (cursor.key, cursor.isKeyAssigned) = (range, mark == UInt8(ascii: "="))
+      }
+      cursor.previous = Self.role(ofWord: word)
+      let isInRow = before == .noun && isAfterBlank && word.byte(0).isLower
+      cursor.wordsInRow = isInRow ? cursor.wordsInRow + 1 : 1
+      if cursor.wordsInRow > 3 { cursor.hasSentence = true }
+      guard cursor.unnamedStatus != nil, method == nil, !cursor.isKeyAssigned else { return }
+      // Only pairs, a host and a reason such as `Not Found` may stand between a status and its method.
+      let isReason = word.equals("OK") || word.byte(0).isUpper && word.byte(1).isLower
+      let isHost = (client != nil || word.contains(".")) && line.contains(" HTTP/")
+      if !isReason, !isHost { cursor.unnamedStatus = nil }
+    } else if isNumber || Self.isAddress(word) {
+      cursor.previous = readNumbers(word, after: before)
+    } else if before != .noun, word.count <= 3, line.byte(end) != 0x22 {
+      // An arrow or a dash separates nothing, but `"-"` is an empty value.
+      cursor.previous = before
+    }
+  }
+
+  /// The value of a whole number that ends at the cursor, if it may be the status.
+  private mutating func admittedStatus(
+    _ word: ByteText, in line: ByteText, after before: WordCursor.Previous, _ cursor: WordCursor,
+    _ columns: inout StatusColumns
+  ) -> Int? {
+    let end = cursor.end
+    guard !Self.isAmount(endingAt: end, in: line) || before == .path else { return nil }
+    if hasProtocol, path != nil { hasPlaceForStatus = true }
+    // Only a bare number speaks against its column: not `12 items`, or 0 for no response.
+    let isLabelled = before == .noun || line.byte(end) == 0x20 && line.byte(end + 1).isLower
+    guard word.status != nil || !isLabelled && !word.hasPrefix("0") else { return nil }
+    if before == .announcement || columns.admits(word.status, in: cursor.column) {
+      return word.status
+    }
+    if word.status != nil { hasPlaceForStatus = true }
+    return nil
+  }
+
+  /// Whether an id begins at an offset; it is a value, whether a letter or a digit comes first.
+  @inline(__always)
+  private static func isID(at start: Int, in line: ByteText) -> Bool {
+    guard line.byte(start).isHexDigit, line.byte(start + minIDLength - 1).isHexDigit else {
+      return false
+    }
+    let end = line.end(from: start, while: \.isHexDigit)
+    return end - start >= minIDLength && !line.byte(end).isAlphanumeric
+      || line.endOfUUID(at: start) != nil
   }
 
   /// Whether the rest of the line is the size, the user agent and the like.
   private var isPastStatus: Bool { isCommonLog || hasProtocol && status != nil }
 
   /// Reads a client's address, HAProxy's timers, or the seconds that access logs have after the size.
-  private mutating func readNumbers(_ word: ByteText, after previous: Previous) -> Previous {
+  private mutating func readNumbers(_ word: ByteText, after previous: WordCursor.Previous)
+    -> WordCursor.Previous
+  {
     if word.count(of: "/") == 4, status == nil, let last = word.lastIndex(of: UInt8(ascii: "/")) {
       // With `option logasap`, the total has a plus sign.
       let total = word.hasPrefix("+", at: last + 1) ? last + 2 : last + 1
@@ -151,14 +231,14 @@ extension WorkParts {
       let opening = line.hasPrefix("=", at: start - 1) ? 0x20 : line.byte(start - 1)
       end = line.end(from: start + 1) { $0 > 0x20 && $0 != 0x22 && $0 != opening && $0 != 0x7C }
     } else {
-      let isName = line[start].isLetter
+      let isName = line[start].isLetter && !isID(at: start, in: line)
       end = line.end(from: start) { !isSeparator[Int($0)] && !(isName && $0 == colon) }
     }
     while isSeparator[Int(line[end - 1])] || line[end - 1] == colon { end -= 1 }
     return start..<end
   }
 
-  private static func role(ofWord word: ByteText) -> Previous {
+  private static func role(ofWord word: ByteText) -> WordCursor.Previous {
     switch WorkWords.keys[word] {
     case .code, .key(.status, _): .announcement
     default: word.byte(1).isUpper && LevelWord.level(word) != nil ? .value : .noun

@@ -59,6 +59,7 @@ struct WorkParts {
     }
     let formats = matcher.formats(for: record)
     let line = record.text.mainLine
+    let isKnownShape = notes.request != nil
     let layout = notes.request ?? RequestLayout(of: line)
     notes.request = layout
     if record.fields.isEmpty, let quoted = layout.quoted,
@@ -73,7 +74,10 @@ struct WorkParts {
       record.fields.forEachRaw { name, value in read(name, value, depth: 0, &columns) }
       let isJSON = !record.fields.isEmpty && line.hasPrefix("{")
       let hasMessage = record.message.count < record.text.count || !isJSON
-      if record.fields.isEmpty || hasMethod && (method == nil || status == nil && hasMessage) {
+      if record.fields.isEmpty, isKnownShape {
+        read(words: line, steps: &notes.words, &columns)
+      } else if record.fields.isEmpty || hasMethod && (method == nil || status == nil && hasMessage)
+      {
         read(words: isJSON ? record.message.firstLine : line, &columns)
       }
     }

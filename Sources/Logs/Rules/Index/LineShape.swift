@@ -11,9 +11,6 @@ struct LineShape {
 
   /// The length of a short container id, and of the last group of a UUID.
   private static let minIDLength = 12
-  private static let isHexDigit: [Bool] = (UInt8.min...UInt8.max).map { byte in
-    byte.isHexDigit && !byte.isUpper
-  }
 
   /// An id that has one of the `namedIDs` counts like any other word.
   init(of text: ByteText, namedIDs: [[UInt8]]) {
@@ -68,8 +65,9 @@ struct LineShape {
   {
     var found: Range<Int>?
     _ = text.firstIndex(from: start, reach: minIDLength - 1) { bytes in
-      bytes.vector().isHexDigit .& bytes.vector(at: 3).isHexDigit
-        .& bytes.vector(at: 7).isHexDigit .& bytes.vector(at: 11).isHexDigit
+      // Each of the first four groups of a UUID has a dash at one of these offsets.
+      bytes.vector().isHexDigit .& bytes.vector(at: 4).isHexDigit
+        .& bytes.vector(at: 8).isHexDigit .& bytes.vector(at: 11).isHexDigit
     } passes: { offset in
       guard !text.byte(offset &- 1).isAlphanumeric else { return false }
       found = id(withLastWordAt: offset, in: text, from: start, namedIDs: namedIDs)
@@ -81,10 +79,14 @@ struct LineShape {
   private static func id(
     withLastWordAt word: Int, in text: ByteText, from start: Int, namedIDs: [[UInt8]]
   ) -> Range<Int>? {
-    let isHexDigit = isHexDigit
-    let end = text.end(from: word) { byte in isHexDigit[Int(byte)] }
+    let afterWord = text.firstIndex(from: word) { bytes in
+      .!bytes.vector().isHexDigit
+    } passes: { offset in
+      !text.byte(offset).isHexDigit || text.byte(offset).isUpper
+    }
+    let end = afterWord ?? text.count
     guard end - word >= minIDLength, !text.byte(end).isAlphanumeric,
-      (word..<end).contains(where: { offset in text.byte(offset).isDigit })
+      text.end(from: word, while: \.isLetter) < end
     else { return nil }
     let first = word - 24
     let isUUID =

@@ -20,4 +20,6 @@ package struct ShapeNotes: Sendable {
   package var kind: (message: Range<Int>, value: UInt64)?
   /// Nil until a record of the shape has been searched for a request.
   package var request: RequestLayout?
+  /// Where a line of free form has its fields; nil until two records of the shape have been read.
+  package var words: [WordStep]?
 }

@@ -1,4 +1,6 @@
 import Foundation
+import Interpretation
+import LogStream
 import Rendering
 import ReportModel
 import Rules
@@ -23,6 +25,10 @@ struct RememberedShapeTests {
     "worker exited with code 137", "GET /cart 200 12ms", "sync ended: 0 failed",
     #"10.0.0.7 - - [01/Jan/2026:10:00:00 +0000] "GET /a/7 HTTP/1.1" 500 12 "-" "curl/8""#,
     "ERROR job 12345678-abcd-4bcd-face-123456789abc of 3f2a9c1b77de is lost",
+    "[req-12345678-abcd-4bcd-face-123456789abc 3f2a9c1b77de] GET /v2 status: 200 len: 19 time: 0.247",
+    "10:00:00,204 4711 INFO web 3f2a9c1b77de: served POST /orders 503 after 1.0m 5s 200",
+    #"404 Not Found GET /cart HTTP/1.1 "Agent 500" 12 ms"#,
+    "user 500 asked PUT /a HTTP/1.1 204 512",
     "WARN " + String(repeating: "slow ", count: 47) + "on ab1def2bcdef3a at last",
   ]
 
@@ -41,6 +47,25 @@ struct RememberedShapeTests {
       character.isNumber && random.below(5) == 0 ? "\(random.below(10))" : String(character)
     }
     return characters.joined()
+  }
+
+  @Test(arguments: 0..<Sweep.count(40, few: 3))
+  func theWorkOfALineIsTheSameWithoutRememberedShapes(seed: Int) {
+    var random = SeededGenerator(seed: seed)
+    let lines = (0..<2000).map { _ in
+      Self.varied(Self.decisiveLines[random.below(Self.decisiveLines.count)][...], &random)
+    }
+    let readings = [Self.remembering, Self.forgetting].map { knowledge in
+      let interpreter = TextInterpreter(knowledge.library.index)
+      return lines.map { line in
+        line.withByteText { text in
+          let event = interpreter.event(of: text)
+          return "\(event.isUnreadRequest) \(String(describing: event.work?.map(\.string)))"
+        }
+      }
+    }
+    #expect(Set(readings[0]).count > 100)
+    #expect(lines.indices.first { index in readings[0][index] != readings[1][index] } == nil)
   }
 
   @Test(arguments: 0..<Sweep.count(40, few: 3))
