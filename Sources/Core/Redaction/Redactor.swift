@@ -94,17 +94,19 @@ package struct Redactor: Sendable {
 
   /// Remembers the secrets of a piece of a text, and the numbers that its placeholders have taken.
   package mutating func learn(_ bytes: [UInt8], within scalars: ScalarRanges? = nil) {
+    guard let scalars else { return learn(scan(bytes)) }
     notePlaceholders(in: bytes)
-    let found: [Match]
-    if let code = scalars?.code {
-      sourceLines.add(code, of: bytes)
-      found = Self.matches(of: code.secrets, in: bytes)
-    } else if let scalars {
-      found = scalars.matches(in: bytes, scan: recognizedMatches)
-    } else {
-      sourceLines.addTraceback(bytes)
-      found = correctingSourceLines(recognizedMatches(in: bytes), in: bytes)
-    }
+    if let code = scalars.code { sourceLines.add(code, of: bytes) }
+    let found =
+      scalars.code.map { code in Self.matches(of: code.secrets, in: bytes) }
+      ?? scalars.matches(in: bytes, scan: recognizedMatches)
+    for match in found { remember(match.secret, match.kind) }
+  }
+
+  package mutating func learn(_ text: ScannedText) {
+    notePlaceholders(in: text.bytes)
+    sourceLines.addTraceback(text.bytes)
+    let found = correctingSourceLines(Self.matches(of: text.spans, in: text.bytes), in: text.bytes)
     for match in found { remember(match.secret, match.kind) }
   }
 
@@ -181,6 +183,10 @@ package struct Redactor: Sendable {
     replacing(matches(in: bytes, within: scalars), in: bytes)
   }
 
+  package mutating func redact(_ text: ScannedText) -> [UInt8] {
+    replacing(matches(in: text), in: text.bytes)
+  }
+
   /// The ranges that `redact` would replace and those of placeholders, in order.
   package func hiddenRanges(in bytes: [UInt8], within scalars: ScalarRanges? = nil) -> [Range<Int>]
   {
@@ -224,9 +230,13 @@ package struct Redactor: Sendable {
   }
 
   private func matches(in bytes: [UInt8], within scalars: ScalarRanges?) -> [Match] {
-    guard let scalars else { return correctingSourceLines(matches(in: bytes), in: bytes) }
+    guard let scalars else { return matches(in: scan(bytes)) }
     if let code = scalars.code { return matches(in: bytes, asCode: code) }
     return Self.merged(scalars.matches(in: bytes) { text in matches(in: text) })
+  }
+
+  private func matches(in text: ScannedText) -> [Match] {
+    correctingSourceLines(matches(in: text.bytes, text.spans), in: text.bytes)
   }
 
   /// The secrets that the rules recognise in a text.
@@ -292,7 +302,7 @@ package struct Redactor: Sendable {
     return found
   }
 
-  private func spans(in bytes: [UInt8]) -> [SecretSpan] {
+  func spans(in bytes: [UInt8]) -> [SecretSpan] {
     let secrets = SecretScanner.spans(in: bytes).filter { span in isHidden(span, in: bytes) }
     guard hidesAddresses else { return secrets }
     return SecretSpan.merged(secrets + PublicAddress.spans(in: bytes, outside: networks))

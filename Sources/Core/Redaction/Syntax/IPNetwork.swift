@@ -9,11 +9,17 @@ struct IPNetwork: Hashable, Sendable {
   /// Reads `ADDRESS` or `ADDRESS/BITS`.
   init?(_ text: ArraySlice<UInt8>) {
     let parts = text.split(separator: UInt8(ascii: "/"), maxSplits: 1)
-    guard let address = parts.first, let octets = Self.version4(address) ?? Self.version6(address),
-      let length = parts.count == 1 ? 8 * octets.count : Int(parts[1].lowercased),
-      (0...8 * octets.count).contains(length)
+    guard let address = parts.first.flatMap(IPNetwork.init(address:)),
+      let length = parts.count == 1 ? address.prefixLength : Int(parts[1].lowercased),
+      (0...address.prefixLength).contains(length)
     else { return nil }
-    (self.octets, prefixLength) = (octets, length)
+    (octets, prefixLength) = (address.octets, length)
+  }
+
+  init?(address text: ArraySlice<UInt8>) {
+    let hasColon = text.contains(UInt8(ascii: ":"))
+    guard let octets = hasColon ? Self.version6(text) : Self.version4(text) else { return nil }
+    (self.octets, prefixLength) = (octets, 8 * octets.count)
   }
 
   func contains(_ other: IPNetwork) -> Bool {

@@ -37,7 +37,7 @@ enum PublicAddress {
     while index < bytes.count {
       let wordEnd = bytes.endOfWord(from: index, with: "")
       let mayBegin = wordEnd - index <= 4 && bytes[index].isHexDigit
-      if mayBegin,
+      if mayBegin, bytes.at(wordEnd).isOne(of: ".:"),
         let (end, address) = version4(in: bytes, at: index) ?? version6(in: bytes, at: index)
       {
         found.append((index..<end, address))
@@ -59,7 +59,7 @@ enum PublicAddress {
     }
     guard !bytes.at(end).isAlphanumeric, !bytes.has(".", at: end) || !bytes.at(end + 1).isDigit
     else { return nil }
-    return IPNetwork(bytes[start..<end]).map { address in (end, address) }
+    return IPNetwork(address: bytes[start..<end]).map { address in (end, address) }
   }
 
   /// Java and others write a port behind an IPv6 address without brackets.
@@ -72,7 +72,7 @@ enum PublicAddress {
     guard !bytes.has("::", at: start - 2) else { return nil }
     let lastColon = bytes[start..<run].lastIndex(of: UInt8(ascii: ":")) ?? run
     for end in [run, lastColon] where !bytes.at(end).isAlphanumeric {
-      if let address = IPNetwork(bytes[start..<end]) { return (end, address) }
+      if let address = IPNetwork(address: bytes[start..<end]) { return (end, address) }
     }
     return nil
   }

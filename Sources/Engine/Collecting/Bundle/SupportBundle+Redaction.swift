@@ -50,13 +50,18 @@ extension Redactor {
       learn(file: member.name, member.bytes, isSecret: member.isSecret)
     }
     // One service may label a password that another one only repeats.
-    for member in members where member.name.hasPrefix("logs/") { learn(log: member.bytes) }
-    return members.map { member in
+    let logs = members.indices.filter { index in members[index].name.hasPrefix("logs/") }
+    let scans = learn(logs: logs.map { index in Self.withoutSettingDigests(members[index].bytes) })
+    let scanned = Dictionary(uniqueKeysWithValues: zip(logs, scans))
+    return members.enumerated().map { index, member in
       var member = member
-      member.bytes =
-        member.isSecret
-        ? Array(hide(lines: String(decoding: member.bytes, as: UTF8.self)).utf8)
-        : redact(file: member.name, Self.withoutSettingDigests(member.bytes))
+      if member.isSecret {
+        member.bytes = Array(hide(lines: String(decoding: member.bytes, as: UTF8.self)).utf8)
+      } else if let pieces = scanned[index], FileSyntax(file: member.name, member.bytes) == nil {
+        member.bytes = redact(log: pieces)
+      } else {
+        member.bytes = redact(file: member.name, Self.withoutSettingDigests(member.bytes))
+      }
       member.problem = member.problem.map { redact($0) }
       return member
     }

@@ -58,8 +58,8 @@ package struct FailedBuildStore {
       let files = hash(of: service, in: project)
     else { return }
     var redactor = redactor
-    redactor.learn(log: output)
-    let text = redactor.redact(file: Self.memberName, output).suffix(Self.maxOutputBytes)
+    let scanned = redactor.learn(logs: [output])
+    let text = redactor.redact(log: scanned[0]).suffix(Self.maxOutputBytes)
     let entry = Entry(
       folder: folder.path, service: service, time: time, files: files,
       output: String(decoding: text, as: UTF8.self))

@@ -1,5 +1,6 @@
 import Builds
 import LogStream
+import Platform
 package import Redaction
 import StackModel
 
@@ -23,10 +24,27 @@ extension Redactor {
     }
   }
 
-  /// Remembers the secrets that the lines of a log label.
-  package mutating func learn(log bytes: [UInt8]) {
-    var pieces = TextPieces(MemorySource(bytes))
-    while let piece = try? pieces.next() { learn(piece) }
+  /// Remembers the secrets that the lines of some logs label, and returns the scanned pieces of each.
+  package mutating func learn(logs: [[UInt8]]) -> [[ScannedText]] {
+    var pieces: [(log: Int, bytes: [UInt8])] = []
+    for (index, log) in logs.enumerated() {
+      var rest = TextPieces(MemorySource(log))
+      while let piece = try? rest.next() { pieces.append((index, piece)) }
+    }
+    let texts = Threads.map(pieces, threads: Machine.processorCount) { [self] piece in
+      scan(piece.bytes)
+    }
+    var scanned: [[ScannedText]] = logs.map { _ in [] }
+    for (piece, text) in zip(pieces, texts) {
+      learn(text)
+      scanned[piece.log].append(text)
+    }
+    return scanned
+  }
+
+  /// Returns a log that `learn(logs:)` has scanned, without its secrets.
+  package mutating func redact(log pieces: [ScannedText]) -> [UInt8] {
+    pieces.reduce(into: []) { result, piece in result += redact(piece) }
   }
 
   /// Returns a file without its secrets; of JSON, YAML and code only literals and comments change.

@@ -97,7 +97,7 @@ enum RedactCommand: Command {
     var line = 1
     while let piece = try pieces.next() {
       let opaque = OpaqueContent.first(in: piece)
-      line += piece.prefix(opaque?.offset ?? piece.count).count { $0 == UInt8(ascii: "\n") }
+      line += piece.withByteText { $0[0..<(opaque?.offset ?? piece.count)].count(of: "\n") }
       if let opaque {
         throw PlainError("\(path):\(line): not redacted: \(opaque.content.advice)")
       }

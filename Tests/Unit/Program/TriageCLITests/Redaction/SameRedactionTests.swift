@@ -24,6 +24,21 @@ struct SameRedactionTests {
     #expect(String(decoding: members[0].bytes, as: UTF8.self).contains("marble") == isShown)
   }
 
+  @Test(arguments: [("password", false), ("colour", true)])
+  func aBundleHidesWhatTheEndOfAnotherLongLogLabels(name: String, isShown: Bool) {
+    let filler = String(repeating: Self.stamped("the till is open"), count: TextPieces.size / 40)
+    let logs = [
+      Self.stamped("tried marblecobaltfern"), filler + Self.stamped("\(name)=marblecobaltfern"),
+    ]
+    var redactor = Redactor()
+    let members = redactor.redact(
+      members: logs.indices.map { .init(name: "logs/\($0).log", bytes: Array(logs[$0].utf8)) })
+    let kept = isShown ? "marblecobaltfern" : "<password-1>"
+    let expected = [Self.stamped("tried \(kept)"), filler + Self.stamped("\(name)=\(kept)")]
+    let isAsExpected = members.map(\.bytes) == expected.map { Array($0.utf8) }
+    #expect(isAsExpected)
+  }
+
   private static func report(_ log: String, _ options: String...) throws -> String {
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }
