@@ -11,13 +11,15 @@ struct ErrorGrouping: Sendable {
     var level: LineLevel
     /// Nil for a record that is no error or warning of its own.
     var key: ErrorGroup.Key?
-    /// Whether its innermost message is in an indented line or a further field, which no kind covers.
+    /// Whether its innermost message is where no kind reaches: indented, in a field, or after a URL.
     var isNested: Bool = false
   }
 
   private var known: [UInt64: Reading] = [:]
 
   private static let maxKnown = 8192
+  /// A URL of this length leaves half of a kind to the rest of its message.
+  private static let maxURLBytes = LineKind.maxBytes / 2
   /// How the names of the fields with a reason or a trace begin.
   private static let errorFields: [StaticString] = [
     "err", "exc", "Exc", "stack", "traceback", "@x", "reason", "cause", "attr", "details",
@@ -45,17 +47,31 @@ struct ErrorGrouping: Sendable {
     let found = hasGroup && reading.level >= .warning ? ErrorReading(event) : nil
     if let found, found.error.text.contains(where: \.isLetter), !found.isFragment(of: record) {
       let place = FNV.hash((found.error.frame?.place ?? "").utf8)
+      let shortened = Self.withoutQueries(found.error.text)
       reading.key = ErrorGroup.Key(
-        hash: FNV.combine(LineKind.of(found.error.text), place),
+        hash: FNV.combine(LineKind.of(shortened ?? found.error.text), place),
         isWarning: reading.level == .warning,
         family: Self.family(of: found.error, place: place, isHarmless: event.isHarmless))
       reading.isNested =
-        found.hasCauseInField
+        found.hasCauseInField || shortened != nil
         || found.line.index > 0 && (found.line.text.first == " " || !record.fields.isEmpty)
     }
     if let kind, found?.error.frame == nil { words = kind }
     known[words] = reading
     return reading
+  }
+
+  /// A message that is too long for its kind, without the queries of its URLs; nil if it has none.
+  ///
+  /// A token in a URL may take all of that room, and the reason stands behind it.
+  private static func withoutQueries(_ text: String) -> String? {
+    guard text.utf8.count > LineKind.maxBytes else { return nil }
+    let words = text.utf8.split(separator: 0x20, omittingEmptySubsequences: false).map { word in
+      let path = word.prefix { byte in byte != UInt8(ascii: "?") }
+      return path.contains(UInt8(ascii: "/")) && word.count > maxURLBytes ? path : word
+    }
+    let shortened = String(decoding: Array(words.joined(separator: [0x20])), as: UTF8.self)
+    return shortened.utf8.count < text.utf8.count ? shortened : nil
   }
 
   private static func family(of error: LoggedError, place: UInt64, isHarmless: Bool) -> UInt64? {
