@@ -6,6 +6,7 @@ rules:
       - 'lookup {host} on {}:53: no such host'
       - 'lookup {host} on {dns-ip}:53: server misbehaving'
       - '[Errno -2] Name or service not known'
+      - 'Error occurred while proxying request {} to {url} [ENOTFOUND]'
       - 'Failed to resolve ''{host}'' ({cause})'
       - 'Failed to establish a new connection: {cause}'
       - 'could not translate host name "{host}" to address: {cause}'

@@ -392,9 +392,20 @@
     loading, starting, near]
 - name: blame/accepting
   words: [valid, possible, allowed, expected, available, supported]
+# What a proxy writes before the address that its own client has asked for.
+- name: blame/before-request
+  words: [proxying request]
 # The directives of nginx, Caddy, HAProxy and Apache that a fixed status follows.
 - name: blame/answering
   words: [return, respond, status, deny_status, redirect]
+
+# What precedes a host or address of the failed request itself, which is no peer of the server.
+- name: failures/visitor-fields
+  words: [', host: "', ', referrer: "', ", client: ", "[client ", "proxying request "]
+
+# The findings about files that no other service sees, which therefore explain only errors of their own.
+- name: scope/own-files
+  words: [container/mount-over-workdir]
 
 # FindingRole
 - name: role/setting

@@ -1,3 +1,4 @@
+import BuiltInPatterns
 package import Findings
 import Health
 
@@ -202,8 +203,10 @@ extension EvidenceBase {
 }
 
 extension Finding {
+  private static let aboutOwnFiles = Set(BuiltInPatterns.words("scope/own-files"))
+
   /// Whether it can explain only an error of its own service, since no other sees those files.
-  fileprivate var concernsOnlyOwnFiles: Bool { id == "container/mount-over-workdir" }
+  fileprivate var concernsOnlyOwnFiles: Bool { Self.aboutOwnFiles.contains(id) }
 
   /// The name of its subject, if that is a service.
   package var service: String? { subject?.kind == .service ? subject?.name : nil }

@@ -98,6 +98,9 @@ struct Term {
         isSkipped =
           (isKey || isListed && word.last == UInt8(ascii: ":"))
           && Wording.circumstances.contains(text)
+          || Wording.beforeRequest.contains { phrase in
+            bytes[..<word.endIndex].suffix(phrase.utf8.count).elementsEqual(phrase.utf8)
+          }
       }
       let isQuoted = isQuote(before) && (isQuote(after) || isKey)
       let mark = word.last == UInt8(ascii: ":") ? word.last : after

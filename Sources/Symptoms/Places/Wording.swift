@@ -2,6 +2,7 @@ import BuiltInPatterns
 
 /// The English with which programs of any kind say that a word is wrong or missing.
 enum Wording {
+  static let beforeRequest: Set<String> = set("before-request")
   private static let rejecting = set("rejecting")
   private static let rejectingAfterNot = set("rejecting-after-not")
   private static let lacking = set("lacking")

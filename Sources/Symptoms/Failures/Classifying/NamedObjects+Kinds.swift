@@ -1,9 +1,10 @@
 import Basics
+import BuiltInPatterns
 import Findings
 
 extension NamedObjects {
   /// The fields in which a server describes the request that it could not serve.
-  private static let visitorFields = [", host: \"", ", referrer: \"", ", client: ", "[client "]
+  private static let visitorFields = BuiltInPatterns.words("failures/visitor-fields")
 
   /// The objects of a line that have the form of what its class is about.
   static func fitting(_ objects: [String], _ failureClass: FailureClass?, in text: String)
