@@ -25,7 +25,9 @@ enum RecoveryTable {
     // `The specified bucket does not exist` 20 times, then `uploaded …` until the log ends.
     Row("own-work", retried) { facts in facts.hasSeriesCeased && facts.hasTaskRecovered },
     // One `timeout`, and the worker's lines go on.
-    Row("task-went-on", retried) { facts in facts.hasSingleErrorPassed && facts.hasTaskRecovered },
+    Row("task-went-on", retried) { facts in
+      facts.hasSingleErrorPassed && facts.hasTaskRecovered && !facts.isFailedForwarding
+    },
     // A worker cannot fetch jobs for a minute, and then completes them again.
     Row("work-resumed", retried, when: \.hasInterruptedWorkResumed),
     // `Could not connect to Redis at cache:6379`; the cache gets ready, and the client goes on.

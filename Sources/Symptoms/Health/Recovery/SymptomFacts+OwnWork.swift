@@ -3,8 +3,10 @@ import Findings
 /// The conditions of `RecoveryTable` that the service's own log decides.
 extension SymptomFacts {
   /// Its error, unless it is old or everyday, or a route, a job or an API tells whether it is over.
-  var taskError: ErrorGroup? {
-    guard let error = symptom.group, isError, !symptom.isRoutine, !symptom.isAboutClient,
+  var taskError: ErrorGroup? { symptom.isRoutine ? nil : errorOfAnyTask }
+
+  private var errorOfAnyTask: ErrorGroup? {
+    guard let error = symptom.group, isError, !symptom.isAboutClient,
       service.cluster == nil, service.isLogOnly || service.isRunning,
       secondsSince ?? 0 < HealthPolicy.longTime, !hasEndedAtRestart
     else { return nil }
@@ -58,6 +60,11 @@ extension SymptomFacts {
       other.failureClass == symptom.failureClass && other.isSeries
     }
     return symptom.persistence != .run || isLoggedAtEachAttempt
+  }
+
+  /// Whether a proxy could not pass a request on; that it logs later arrivals shows no answer.
+  var isFailedForwarding: Bool {
+    service.isProxy && work == .peer && WorkSign.request.isIn(symptom.text)
   }
 
   private var hasCeased: Bool {
@@ -139,8 +146,10 @@ extension SymptomFacts {
 
   /// Whether a task failed at each attempt for a while, and only lines of other subjects have followed.
   var hasOnlyOtherLinesSince: Bool {
+    // One refused connection is everyday, but a series is not.
+    let error = symptom.isAboutPeer ? errorOfAnyTask : taskError
     guard hasStopped, successesSince == 0, ordinarySince > 0, !isOld, !symptom.isOnlyWorded,
-      let errors = taskError?.lastSeries, errors.count >= HealthPolicy.minRepeats,
+      let errors = error?.lastSeries, errors.count >= HealthPolicy.minRepeats,
       errors.seconds ?? .infinity > HealthPolicy.sameEvent
     else { return false }
     let between = errors.last.record - errors.first.record + 1 - errors.count
