@@ -38,9 +38,13 @@ struct RefusedFiles: CauseSource {
       finding.samples.first.map { "\($0.location): \(finding.title)" }
     }
     refusal.link = stack.evidence.engine.inspections.isEmpty ? .observed : nil
-    // The only error of such a log is the refusal itself.
-    if stack.workspace?.isOfSavedLog == true, stack.workspace?.refusal != nil {
-      refusal.cause.incident = roots.first
+    if stack.workspace?.isOfSavedLog == true {
+      // A saved log is either the refusal itself, or that of a stack that Compose has started.
+      if stack.workspace?.refusal == nil {
+        refusal.link = nil
+      } else {
+        refusal.cause.incident = roots.first
+      }
     }
     refusal.risk = Risk(
       pending: refusal.cause.id,
@@ -79,7 +83,7 @@ struct RefusedFiles: CauseSource {
   private func parserMistake(_ project: ComposeProject) -> Mistake? {
     let tolerated: [ComposeWarning.Kind] = [.notRead, .variable, .fileMissing]
     let refused = project.warnings.first { warning in
-      !tolerated.contains(warning.kind) && !warning.isOfRemoteFile
+      !tolerated.contains(warning.kind)
         && (stack.workspace != nil || warning.kind != .reference)
     }
     guard let warning = refused else { return nil }

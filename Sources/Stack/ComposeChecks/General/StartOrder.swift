@@ -29,7 +29,8 @@ extension StackChecks {
 
   private func unknown(
     _ name: String, _ service: ComposeService, named key: String, at origin: SettingOrigin
-  ) -> Finding {
+  ) -> Finding? {
+    guard !stack.project.mayDeclareMore else { return nil }
     let others = stack.project.services.map(\.name).filter { $0 != service.name }
     let near = Spelling.nearest(name, in: others)
     return CheckRule("compose/depends-on-unknown").finding(
@@ -56,7 +57,7 @@ extension StackChecks {
       }
       names.append((String(text.dropFirst("service:".count)), key, node.origin))
     }
-    return names.filter { stack.service(named: $0.0) == nil }.map { name, key, origin in
+    return names.filter { stack.service(named: $0.0) == nil }.compactMap { name, key, origin in
       unknown(name, service, named: key, at: origin)
     }
   }

@@ -6,6 +6,7 @@ import StackModel
 extension StackChecks {
   var undeclaredNames: [Finding] {
     let project = stack.project
+    guard !project.mayDeclareMore else { return [] }
     let volumes = project.volumes.map(\.name)
     let networks = project.networks.map(\.name) + ["default"]
     return stack.services.flatMap { service in

@@ -36,8 +36,15 @@ package struct ComposeWarning: Hashable, Sendable, CustomStringConvertible {
   package var wanted: String?
   /// Whether it is about an included file of a registry or a repository, which only compose reads.
   package var isOfRemoteFile: Bool = false
+  /// Whether it is about a file that only compose reads, and that may declare further services.
+  package var isOfUnreadFile: Bool = false
 
   package var message: String { problem + (detail.map { "; \($0)" } ?? "") }
+}
+
+extension ComposeProject {
+  /// Whether an included file that was not read may declare further services, volumes or networks.
+  package var mayDeclareMore: Bool { warnings.contains(where: \.isOfUnreadFile) }
 }
 
 extension ComposeWarning {

@@ -6,7 +6,7 @@ extension ComposeLoader {
     let from = folders[item.origin.file] ?? ""
     let written = item["path"]?.texts.map(\.value) ?? item.texts.map(\.value)
     guard let first = written.first, let firstPath = ProjectPath.joined(from, first) else {
-      warn(item.origin, "an include without a path inside the project; not read")
+      warn(unreadFileAt: item.origin, "an include without a path inside the project; not read")
       return nil
     }
     var folder = ProjectPath.folder(of: firstPath)
@@ -23,7 +23,11 @@ extension ComposeLoader {
     }
     scope.settle()
     var tree: ComposeNode?
-    for path in written.compactMap({ ProjectPath.joined(from, $0) }) {
+    for name in written {
+      guard let path = ProjectPath.joined(from, name) else {
+        warn(unreadFileAt: item.origin, "\(name) is outside the project; not read")
+        continue
+      }
       guard
         let next = load(path, folder: folder, scope: scope, chain: chain, at: item.origin)
       else { continue }

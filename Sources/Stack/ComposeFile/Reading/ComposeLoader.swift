@@ -58,13 +58,15 @@ struct ComposeLoader {
       return nil
     }
     guard chain.count < Self.maxChainDepth, files.count < Self.maxFiles else {
-      warn(origin, "\(path) is not read: too many files")
+      warn(unreadFileAt: origin, "\(path) is not read: too many files")
       return nil
     }
     guard let bytes = readFile(path) else {
-      var warning = ComposeWarning(at: origin, kind: .reference, message: "\(path) cannot be read")
-      warning.isOfRemoteFile = path.contains(":/") || path.contains("git@")
-      warn(warning)
+      if path.contains(":/") || path.contains("git@") {
+        warn(unreadFileAt: origin, "a remote file is not read", isRemote: true)
+      } else {
+        warn(origin, "\(path) cannot be read", .reference)
+      }
       return nil
     }
     if !files.contains(path) { files.append(path) }
@@ -92,6 +94,13 @@ struct ComposeLoader {
     _ origin: SettingOrigin, _ message: String, _ kind: ComposeWarning.Kind = .notRead
   ) {
     warn(ComposeWarning(at: origin, kind: kind, message: message))
+  }
+
+  mutating func warn(unreadFileAt origin: SettingOrigin, _ message: String, isRemote: Bool = false)
+  {
+    var warning = ComposeWarning(at: origin, kind: .notRead, message: message)
+    (warning.isOfUnreadFile, warning.isOfRemoteFile) = (true, isRemote)
+    warn(warning)
   }
 
   mutating func warn(_ warning: ComposeWarning) {

@@ -7,7 +7,9 @@ extension Stack {
   /// Those that still run, although the files no longer have their service.
   package var orphans: [ContainerInspection] {
     // A file that could not be included may have the service.
-    let isWhole = !project.services.isEmpty && project.warnings.allSatisfy { $0.kind != .reference }
+    let isWhole =
+      !project.services.isEmpty && !project.mayDeclareMore
+      && project.warnings.allSatisfy { $0.kind != .reference }
     return comparable.filter { isWhole && $0.state.isRunning && service(named: $0.service) == nil }
   }
 

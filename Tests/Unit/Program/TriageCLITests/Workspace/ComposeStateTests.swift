@@ -110,6 +110,12 @@ struct ComposeStateTests {
     #expect(try project.run().status == 0 && Self.ids(project, "risks").contains("compose/orphan"))
   }
 
+  @Test func aServiceOfAnUnreadIncludeIsNoOrphan() throws {
+    let project = try Self.project(more: "include: [../common.yaml]")
+    for service in ["api", "old"] { try project.add(service) }
+    #expect(try !Self.ids(project, "risks").contains("compose/orphan"))
+  }
+
   @Test(arguments: [
     ([], "compose/profile-inactive"), (["--profile", "full"], "compose/not-started"),
   ])

@@ -1,0 +1,6 @@
+include: [../../common.yaml]
+services:
+  till:
+    image: example/till:1
+    depends_on: [stock]
+    networks: [back]
