@@ -192,6 +192,12 @@ struct LogFit {
     let longest = found.map { _, known in known.agreeingPathParts }.max()
     let best = found.filter { _, known in known.agreeingPathParts == longest }
     guard best.count == 1, let (name, known) = best.first else { return false }
+    // Somebody has joined the logs of two services, and nothing says which wrote a line.
+    let frames = Set(known.sources.map(\.path))
+    let hasOtherWriter = found.contains { _, other in
+      !other.sources.isEmpty && frames.isDisjoint(with: other.sources.map(\.path))
+    }
+    guard !hasOtherWriter else { return false }
     services[name] = services[name] ?? known
     owners[input.file.path] = name
     return true

@@ -1,3 +1,7 @@
+@testable import TriageCLI
+import Analysis
+import Diagnosis
+import ReportModel
 import TestSupport
 import Collecting
 import Intake
@@ -63,6 +67,38 @@ struct SavedLogTests {
       "out.txt", "service \"api\" refers to undefined volume \(volume): invalid compose project\n")
     #expect(
       Self.hasFiles(in: project.path) == fits)
+  }
+
+  @Test(arguments: [
+    ("", true), ("ImportError: no model\n    at load (/app/model.js:1:6)\n", false),
+  ])
+  func aLogWithTheFramesOfTwoServicesIsThatOfNeither(other: String, fits: Bool) throws {
+    let project = try MadeProject(
+      """
+      services:
+        api: {image: node, volumes: ['./api:/app']}
+        brain: {image: node, volumes: ['./brain:/app']}
+      """)
+    try project.save("api/routes/shop.js", "cart.open()\n")
+    try project.save("brain/model.js", "model.load()\n")
+    try project.save(
+      "out.txt", other + "TypeError: no cart\n    at open (/app/routes/shop.js:1:6)\n")
+    #expect(Self.hasFiles(in: project.path) == fits)
+  }
+
+  @Test(arguments: [
+    ("service \"api\" refers to undefined volume files: invalid compose project\n", true),
+    ("api-1  | Listening on port 3000\n", false),
+  ])
+  func aRefusalOfTheFilesIsNoFaultOfAStackThatHasStarted(log: String, isFault: Bool) throws {
+    let project = try MadeProject(
+      "services: {api: {image: node, ports: ['${PORT}:${PORT}'], volumes: ['files:/files']}}")
+    try project.save("out.txt", log)
+    let sources = SavedLogProject.sources([project.path + "/out.txt"], [:], in: project.path)
+    let terminal = Terminal(environment: [:], outputIsTerminal: false)
+    let assessment = try TriageKnowledge([:], adding: [], inputs: [])
+      .analyze(sources, terminal: terminal).outcome.report.assessment
+    #expect(assessment.causes.contains { cause in cause.id == "compose/file-refused" } == isFault)
   }
 
   @Test(arguments: [("", 2), ("/logs", 1)])
