@@ -1,4 +1,4 @@
-title: The Weaviate nodes run as separate clusters
+title: The Weaviate nodes run as separate clusters, so replication does not work
 explanation:
   - text: >-
       RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT are not set, so each node assumes that it is the whole

@@ -16,5 +16,12 @@ extension Remedy {
       + rows.distinct()
   }
 
+  /// The same without the lines of the `precautions`; nil if it has none, or changes several places.
+  package var shortDiffOfCause: [String]? {
+    let rows: [String] = shortDiff
+    let kept: [String] = rows.filter { row in !precautions.contains { name in row.contains(name) } }
+    return kept.count < rows.count && rows.dropFirst().allSatisfy(Self.isChange) ? kept : nil
+  }
+
   private static func isChange(_ row: String) -> Bool { row.hasPrefix("+") || row.hasPrefix("-") }
 }

@@ -142,6 +142,8 @@ package struct Remedy: Equatable, Sendable {
   package var steps: [Step]
   /// The settings to change; the compose module turns them into a diff.
   package var changes: [SettingChange]
+  /// The names of the settings among them that repair nothing, and only keep the data safe.
+  package var precautions: [String] = []
   /// A unified diff with paths relative to the input folder, once it was made.
   package var patch: UnifiedDiff?
   /// The file that the diff changes first.

@@ -203,8 +203,10 @@ struct TerminalAnswer {
   private func joining(_ remedy: Remedy, on page: inout TerminalPage) {
     let isApplied: Bool = canApply && remedy.isClusterRepair && remedy.obstacles.isEmpty
     page.remark("fix", .good, remedy.title)
-    let diff: [String] = remedy.shortDiff.flatMap(SanitizedText.block)
+    let ofCause: [String]? = remedy.shortDiffOfCause
+    let diff: [String] = (ofCause ?? remedy.shortDiff).flatMap(SanitizedText.block)
     page.verbatim(diff.joined(separator: "\n"), indent: 2, style: TextStyle.ofDiff)
+    if ofCause != nil { page.prose("The repair also raises timeouts, to protect the data.") }
     guard let fixCommand else { return page.prose("To print the steps: run again with --verbose") }
     let lead: String = isApplied ? "To see the steps and run them:  " : "To print the steps:  "
     let command: String = SanitizedText.line(fixCommand) + (isApplied ? " --apply" : "")

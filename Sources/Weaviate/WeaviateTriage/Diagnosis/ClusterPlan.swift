@@ -18,6 +18,7 @@ struct ClusterPlan {
     "raft-expect-differs", "join-unset", "join-unset-everywhere", "join-self", "join-host-unknown",
     "join-host-other-product", "join-port-wrong", "join-malformed",
   ]
+  private static let fillTimeout = "ASYNC_REPLICATION_PROPAGATION_TIMEOUT"
 
   init(_ base: EvidenceBase, _ layout: ClusterLayout) {
     self.base = base
@@ -58,6 +59,7 @@ struct ClusterPlan {
     remedy.changes = all.flatMap { $0 }.distinct {
       [$0.service, $0.path]
     }
+    if !fillSettings(remedy).isEmpty { remedy.precautions.append(Self.fillTimeout) }
     guard !remedy.steps.contains(where: \.appliesEdits) else { return remedy }
     var writer = StepWriter(
       StepScope(stack: base.stack, services: [fixes[0].service]), changes: fixes)
@@ -75,6 +77,7 @@ struct ClusterPlan {
     else { return remedy }
     var remedy = remedy
     remedy.changes = (remedy.changes + layout.graceChanges).distinct { [$0.service, $0.path] }
+    remedy.precautions += layout.graceChanges.map(\.path).distinct()
     return remedy
   }
 
@@ -90,13 +93,12 @@ struct ClusterPlan {
 
   /// A round of async replication that times out leaves objects unindexed, so new containers get longer.
   private func fillSettings(_ remedy: Remedy) -> [SettingChange] {
-    let variable = "ASYNC_REPLICATION_PROPAGATION_TIMEOUT"
     let versions: [SoftwareVersion] = base.products["weaviate"] ?? []
     guard remedy.steps.contains(where: { $0.runs(.fill) }),
       versions.allSatisfy({ VersionRange(">=1.29")?.contains($0) == true })
     else { return [] }
-    return nodes.filter { $0.environment?[variable] == nil }.map {
-      .environment($0.service, variable, "1h")
+    return nodes.filter { $0.environment?[Self.fillTimeout] == nil }.map {
+      .environment($0.service, Self.fillTimeout, "1h")
     }
   }
 

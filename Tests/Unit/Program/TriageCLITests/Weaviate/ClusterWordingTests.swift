@@ -40,6 +40,12 @@ struct ClusterWordingTests {
     #expect(!text.contains("change this to"))
   }
 
+  @Test func theDiffOfASplitLeavesOutWhatOnlyProtectsTheData() {
+    let text = report(sample: "async-replication-disabled")
+    #expect(text.contains("+ RAFT_JOIN") && text.contains("also raises timeouts"), "\(text)")
+    #expect(!text.contains("stop_grace_period"), "\(text)")
+  }
+
   @Test func anErrorIsNotQuotedAgainWithAnotherUUID() {
     let text = report(recording: "dimension-mismatch@1.32.5")
     #expect(text.ranges(of: "Validate vector index for").count == 1, "\(text)")
