@@ -9,7 +9,7 @@ import LogStream
 package struct LogView {
   /// Whether each long log is parsed on a thread of its own.
   package var readsAhead: Bool = LogReading.processors > 1
-  private let sets: [LogSet]
+  let sets: [LogSet]
   private let choice: LogChoice
   private let names: [String: String]
   private let events: [ViewedRecord]

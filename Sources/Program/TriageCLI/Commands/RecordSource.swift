@@ -27,6 +27,8 @@ struct RecordSource {
   private let knowledge: Background<TriageKnowledge>
   /// It knows the secrets of the settings that were read.
   private var redactor = Redactor()
+  /// Whether an analysis has read the logs, and taught it the secrets that they label.
+  private var isAnalysed = false
 
   init(_ words: CommandWords, _ context: CommandContext) throws {
     (self.words, self.context) = (words, context)
@@ -92,6 +94,7 @@ struct RecordSource {
       withEvents: withEvents, withRemarks: withRemarks, of: chosen.isWanted)
     if let error = chosen.missingService(among: records.services) { throw error }
     redactor.keep(records.services)
+    if !isAnalysed, !words.has("--no-redact") { redactor.learn(logged: logs.labelledSecrets()) }
     return (records, chosen)
   }
 
@@ -128,6 +131,7 @@ struct RecordSource {
     guard !outcome.logs.isEmpty || !intake.viewedLogs.isEmpty else { throw noLog }
     redactor.keep(outcome.report.meaningfulNames)
     redactor.learn(logged: outcome.secrets)
+    isAnalysed = true
     return (words.has("--no-redact") ? outcome.report : outcome.report.redacted(by: &redactor))
       .errors
   }

@@ -29,14 +29,15 @@ struct SavedFileViewTests {
     #expect(lines.map { String($0.prefix { $0 != " " }) } == ["build", "build", "compose", "web"])
   }
 
-  @Test func eachLogOfAStackIsAskedForOnce() throws {
+  @Test(arguments: [([], 2), (["--no-redact"], 1)])
+  func aLogOfAStackIsAskedForAgainOnlyToFindItsSecrets(options: [String], passes: Int) throws {
     let line = "\(MadeStack.time(1)) first\n"
     let engine = try FakeEngine(["web": line, "db": line])
     defer { try? FileManager.default.removeItem(at: engine.folder) }
     let terminal = Terminal(environment: engine.environment, outputIsTerminal: false)
-    _ = ViewCommand.run(arguments: ["web", "db"], terminal: terminal)
+    _ = ViewCommand.run(arguments: ["web", "db"] + options, terminal: terminal)
     let asked = try String(contentsOf: engine.folder.appending(path: "asked"), encoding: .utf8)
-    #expect(asked.ranges(of: "logs --timestamps").count == 2, "\(asked)")
+    #expect(asked.ranges(of: "logs --timestamps").count == 2 * passes, "\(asked)")
   }
 
   @Test func anErasedLineKeepsItsService() throws {
