@@ -24,14 +24,17 @@ package struct ExposedData: Sendable {
     shownBy findings: [Finding]
   ) {
     guard let container = service.inspection, container.state.started != nil,
-      let written = project[service: service.service], path.hasPrefix("/"),
-      !container.tmpfsPaths.contains(where: path.isWithin)
+      let written = project[service: service.service], path.hasPrefix("/")
     else { return nil }
-    let related = container.mounts.filter { mount in
-      path.isWithin(mount.destination) || mount.isWritable && mount.destination.isWithin(path)
+    let place = container.place(of: path)
+    let mount = container.mounts.first { mount in mount.destination == place.mount?.target }
+    // A mount inside the folder may hold all that the program writes.
+    let hasInnerMount = container.mounts.contains { inner in
+      inner.isWritable && inner.destination.isWithin(path) && !path.isWithin(inner.destination)
     }
-    let mount = related.max { $0.destination.count < $1.destination.count }
-    if let mount, !mount.isAnonymous || !path.isWithin(mount.destination) { return nil }
+    guard place.storage == .containerLayer || mount?.isAnonymous == true, !hasInnerMount else {
+      return nil
+    }
 
     let variable = written.environment.first { variable in container.variable(variable.name) == path
     }
