@@ -1,4 +1,5 @@
 import Basics
+import BuiltInPatterns
 import Diagnosis
 import Findings
 import Health
@@ -19,6 +20,9 @@ struct StoryChoice {
   private static let maxErrorAfterCause = 80
   /// The causes that say no more than the error itself.
   private static let generalCauses: Set<String> = FailureID.all.union(["app/unhandled-error"])
+  /// The fields that a server appends to its error, after a comma.
+  private static let appendedFields: [String] = BuiltInPatterns.words("failures/visitor-fields")
+    .filter { field in field.hasPrefix(", ") }
 
   private var errors: [ErrorList.Entry] { report.errors.entries }
 
@@ -128,7 +132,10 @@ struct StoryChoice {
   /// The headline of a past incident with what came just before it, and the error that it lacks.
   private static func title(of event: Event, since occasion: String?) -> String {
     guard event.kind == .past else { return event.headline }
-    var title = event.headline
+    // The client and the host of one request say nothing about the incident.
+    let fields = appendedFields.compactMap { field in event.headline.firstRange(of: field) }
+    var title = String(
+      event.headline[..<(fields.map(\.lowerBound).min() ?? event.headline.endIndex)])
     let root = event.incident.root
     if let occasion, title.hasPrefix(root + " ") || title.hasPrefix(root + ":") {
       let rest = title.dropFirst(root.count).trimmingPrefix(/\sfailed(?=:)/)
