@@ -31,14 +31,16 @@ extension ServiceTimeline {
       .instance(at: place)
   }
 
-  /// The kind without the values of its first record, if no sample of a later burst was kept.
+  /// The kind without the values of its first record, for a later burst.
   func sampled(_ kind: Activity.Kind, at place: Occurrence) -> Activity.Kind {
-    guard kind.bursts.kept.first?.first != place, instance(of: kind, at: place) == nil else {
-      return kind
-    }
+    guard kind.bursts.kept.first?.first != place else { return kind }
     var own = kind
     let group = activity.errors.all.first { group in group.key.matches(kind.first.errorKey) }
-    if let latest = kind.latest, kind.bursts.kept.last?.first == place {
+    if let instance = instance(of: kind, at: place) {
+      // The message of nginx is always the same, and the values stand behind it.
+      guard group?.error.type == nil, instance.message == group?.error.message else { return kind }
+      own.first.excerpt = Excerpt(written: instance.line.text, message: instance.line.text)
+    } else if let latest = kind.latest, kind.bursts.kept.last?.first == place {
       own.first = latest
     } else if let error = group?.error, error.type != nil, place.time != nil {
       own.first.excerpt = Excerpt(written: error.text, message: error.text)
