@@ -8,21 +8,32 @@ struct EndedErrors {
   let stack: [ServiceTimeline]
 
   var series: [Burst] {
-    let hasRecovered = health.status.state == .recovered && health.pastTrouble?.kind == .failed
-    let past = hasRecovered ? errors { status in status == .past } : []
+    let trouble = health.status.state == .recovered ? health.pastTrouble : nil
+    let past = errors { status in status == .past }
     let dismissed = errors { status in status == .past || status == .background }
     // Some servers log each rejected request as an error.
     let refusals = service.activity.routes.flatMap(\.refusals.kept).map(\.first.record)
     return service.errorKinds.flatMap { kind in
       kind.bursts.kept.filter { burst in
         guard Self.isSeries(burst), !refusals.contains(burst.first.record) else { return false }
-        return past.contains { symptom in symptom.spans(burst.last) }
+        let isOwnFault = trouble?.kind == .failed || precedesCrashes(burst, trouble)
+        return isOwnFault && past.contains { symptom in symptom.spans(burst.last) }
           || dismissed.contains { symptom in
             symptom.group?.key.matches(kind.first.errorKey) == true
               && isRepeatedByClient(symptom, during: burst)
           }
       }
     }
+  }
+
+  /// Whether some errors interrupted the work of a run, and ended long before a crash.
+  private func precedesCrashes(_ burst: Burst, _ trouble: Incident?) -> Bool {
+    guard trouble?.kind == .down, burst.canStandAlone, let end = burst.last.time,
+      let crash = trouble?.since ?? trouble?.until
+    else { return false }
+    let laterWork = WorkHistory(service.activity).lastWorkLine(after: burst.last.record)
+    return crash.seconds(since: end) > HealthPolicy.repairDelay && laterWork != nil
+      && burst.first.record > HealthPolicy.longSeries
   }
 
   private func errors(where isWanted: (SymptomStatus) -> Bool) -> [Symptom] {
