@@ -187,6 +187,15 @@ extension OutageOnset {
     return isMissed ? server : nil
   }
 
+  /// The service behind the front that fails the same requests, with errors about a server of its own.
+  var serverWithUnnamedPeer: String? {
+    let failing = lines.filter { line in
+      !line.service.isProxy && line.symptom.isSeries && line.symptom.isAboutPeer
+        && outage.services.contains(line.name)
+    }
+    return innermost(of: failing.map(\.name))
+  }
+
   var innermostWaiting: String? {
     guard outage.keepsClientsWaiting else { return nil }
     // Where connections are unknown, a server's work is a part of its caller's, and so is shorter.

@@ -50,6 +50,8 @@ enum RootTable {
     .period(.logged) { $0.lines.first(where: \.blamesClient)?.name },
     // nginx logs `connect() failed` with the address of its upstream.
     .period(.named) { $0.namedPeer(by: \.service.isProxy) },
+    // The application fails the same requests as the proxy, and times out without saying where.
+    .period(.logged) { $0.serverWithUnnamedPeer },
     // A client logs the requests that the proxy fails.
     .period(.unknown) { $0.outage.front },
     // `Could not connect to Redis at queue:6379` follows the crash of `queue`.
