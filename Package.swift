@@ -271,7 +271,11 @@ let package = Package(
         "Essentials", "Findings", "Health", "Intake", "JSON", "Live", "Platform", "Redaction",
         "Remedies",
         "ReportModel", "StackModel",
-      ], resources: [.embedInCode("Snapshots/snapshot.sh")]),
+      ],
+      resources: [
+        "basics", "helper", "containers", "checks", "archives", "members", "cluster", "restore",
+        "transfer", "commands",
+      ].map { name in .embedInCode("Snapshots/Script/\(name).sh") }),
 
     module(
       "Program/TriageKit",

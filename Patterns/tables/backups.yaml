@@ -1,15 +1,20 @@
 # What `fix --apply` asks a server before it takes a snapshot of its files, and how it counts the server's rows.
 #
 # variables  identify a custom image of the server
+# database   any code of the stack may use it, so it is copied without a known connection
+# cache      it holds nothing that could be lost
+# stop       why the files of no such server survive a power cut. A server with neither this nor a survey is paused.
 #
 # These scripts run in the server's container, each after `login`, and must leave no error in the server's log.
 # survey     prints these lines, with a tab before a value. $LOGTRIAGE_COMMAND has the container's command, a word a line.
 #              path PATH        a folder that holds data, and must therefore be on a volume
 #              obstacle REASON  a stop would lose data, or a restore of this server alone could not work
 #              answered         the server has been asked for its replicas and its primary
-#              pause            all data survives a power cut, so a pause is enough; otherwise the container is stopped
+#              pause            all data survives a power cut, so a pause is enough; otherwise a person has to allow a stop
+#              stop REASON      what would not survive it
 #              empty            it holds nothing that could be lost, and gets no snapshot
 #            The survey of the kind `any` runs as well for each server that is to be stopped.
+# flush      writes to disk what is only in memory, just before the pause for a snapshot or the stop for a restore
 # ready      succeeds once the server handles requests, where an open port does not show that; it has no login
 # count      prints `table`, a tab and a name for each table, then `listed`, and then `rows`, a tab, a name, a tab and a
 #            number for those that it can count within $seconds
@@ -26,6 +31,7 @@
     [ $((0x$caught & 0x4000)) != 0 ] || printf 'obstacle\ta stop would kill it, since a shell starts it without exec\n'
 - kind: postgres
   variables: [PG_MAJOR]
+  database: true
   # Bitnami's images give a custom user no special rights, and keep the superuser's password in another variable.
   login: >-
     value() { printenv "$1" || cat "$(printenv "$1_FILE")" 2>/dev/null; };
@@ -59,7 +65,7 @@
         select 1 from pg_db_role_setting where setconfig::text ~ 'synchronous_commit' limit 1") || exit 0
       unsafe=$unsafe$found
     done
-    [ -n "$unsafe" ] || echo pause
+    if [ -z "$unsafe" ]; then echo pause; else printf 'stop\tit may have unlogged tables or asynchronous commits\n'; fi
   count: |
     deadline=$(($(date +%s) + seconds))
     ids=$($sql -c "select oid $own and has_database_privilege(oid, 'connect')") || exit
@@ -82,6 +88,7 @@
     true
 - kind: mysql
   variables: [MARIADB_VERSION, MYSQL_MAJOR]
+  database: true
   login: >-
     value() { for name in "MARIADB_$1" "MYSQL_$1"; do printenv "$name" || cat "$(printenv "${name}_FILE")" 2>/dev/null && return; done; };
     client=$(command -v mariadb || echo mysql); export MYSQL_PWD="$(value ROOT_PASSWORD)"; account="-hlocalhost -uroot";
@@ -103,6 +110,7 @@
       where command like 'Binlog Dump%';
     select 'obstacle', concat('a stop would empty the MEMORY table ', table_name) from information_schema.tables
       where table_schema $own and engine = 'MEMORY';
+    select 'stop', 'it has tables that are not InnoDB, or does not write its log at each commit';
     select 'pause' from dual where @@innodb_flush_log_at_trx_commit > 0 and not exists
       (select 1 from information_schema.tables where table_schema $own and engine <> 'InnoDB');
     END
@@ -128,47 +136,84 @@
     true
 - kind: mongodb
   variables: [MONGO_MAJOR]
+  database: true
   manual: >-
     mongodump --archive ${MONGO_INITDB_ROOT_USERNAME:+-u "$MONGO_INITDB_ROOT_USERNAME" -p "$MONGO_INITDB_ROOT_PASSWORD"}
-  # This command needs no login.
+  # This command needs no login. Only a server with a journal survives a power cut.
   survey: |
     grep -qsxE 'mongo[ds]' /proc/[0-9]*/comm || { [ -e /data/db/storage.bson ] || [ -d /bitnami ] || echo empty; exit; }
-    printf '%s\n' "$LOGTRIAGE_COMMAND" | sed -n 's/^--dbpath=/path\t/p; /^--dbpath$/{n;s/^/path\t/p;}'
+    folder=$(printf '%s\n' "$LOGTRIAGE_COMMAND" | sed -n 's/^--dbpath=//p; /^--dbpath$/{n;p;}')
+    [ -z "$folder" ] || printf 'path\t%s\n' "$folder"
+    for journal in "${folder:-/data/db}"/journal/WiredTigerLog.* /bitnami/mongodb/data/db/journal/WiredTigerLog.*; do
+      [ ! -e "$journal" ] || printf '%s\n' "$LOGTRIAGE_COMMAND" | grep -qx -e --nojournal || echo pause
+    done
     "$(command -v mongosh || command -v mongo)" --quiet --eval '
       var node = db.isMaster(), others = (node.hosts || []).concat(node.passives || []).length > 1;
       print(others || node.msg == "isdbgrid" ? "obstacle\tit is a node of a cluster\nanswered" : "answered")' 2> /dev/null
     true
 - kind: redis
   variables: [REDIS_DOWNLOAD_SHA]
+  database: true
   ready: '! "$(command -v redis-cli || command -v valkey-cli)" ping 2>&1 | grep -q LOADING'
-  # Redis saves at a stop only if it has save points, and refuses to stop if that fails; so a save is tried first.
-  # A server that evicts any key and saves nothing is a cache.
-  survey: |
-    grep -qsxE '(redis|valkey)-server' /proc/[0-9]*/comm || { [ -n "$(ls -A /data)" ] || [ -d /bitnami ] || echo empty; exit; }
-    refuse() { printf 'obstacle\t%s\n' "$1"; exit; }
-    port=$(cat /proc/[0-9]*/cmdline | tr '\0' '\n' | sed -nE 's/^[^ ]*(redis|valkey)-server [^ ]*:([0-9]+).*/\2/p' | head -1)
+  login: |
+    port=$(cat /proc/[0-9]*/cmdline 2> /dev/null | tr '\0' '\n' | sed -nE 's/^[^ ]*(redis|valkey)-server [^ ]*:([0-9]+).*/\2/p' | head -1)
     cli() { "$(command -v redis-cli || command -v valkey-cli)" -h 127.0.0.1 -p "${port:-6379}" "$@" 2> /dev/null | tr -d '\r'; }
     field() { cli info | sed -n "s/^$1://p"; }
     setting() { cli config get "$1" | sed -n 2p; }
+    words=$(printf '%s\n' "$LOGTRIAGE_COMMAND" "$REDIS_ARGS" | sed '/--.* /s/  */\n/g')
     option=$(printf '%s\n' "$LOGTRIAGE_COMMAND" | sed -n '/^--requirepass$/{n;p;}')
-    file=$(printf '%s\n' "$LOGTRIAGE_COMMAND" | grep '\.conf$' | head -1)
-    for password in '' "$option" "$(printenv "$(printf %s "$option" | tr -d '${}')" 2> /dev/null)" "$REDIS_PASSWORD" "$VALKEY_PASSWORD" \
+    word=$(printf '%s\n' "$words" | sed -n '/^--requirepass$/{n;p;}' | tr -d "\"'")
+    file=$(printf '%s\n' "$words" | grep '\.conf$' | head -1)
+    for password in '' "$option" "$word" "$(printenv "$(printf %s "$word" | tr -d '${}')" 2> /dev/null)" "$REDIS_PASSWORD" "$VALKEY_PASSWORD" \
       "$(sed -nE "s/^requirepass +[\"']?([^\"']*).*/\1/p" "$file" 2> /dev/null)" "$(cat "$REDIS_PASSWORD_FILE" 2> /dev/null)"; do
       [ -z "$password" ] || export REDISCLI_AUTH="$password"
       [ "$(cli ping)" != PONG ] || break
     done
-    folder=$(setting dir)
-    [ -n "$folder" ] || refuse 'it does not say whether it saves its keys at a stop'
+  # A restore starts Redis anew, which then reads the kind of file that its first settings name, whatever CONFIG SET has
+  # changed. A server that evicts any key and saves nothing is a cache.
+  survey: |
+    grep -qsxE '(redis|valkey)-server' /proc/[0-9]*/comm || { [ -n "$(ls -A /data)" ] || [ -d /bitnami ] || echo empty; exit; }
+    refuse() { printf 'obstacle\t%s\n' "$1"; exit; }
+    folder=$(setting dir) appends=$(setting appendonly)
+    [ -n "$folder" ] || refuse 'it does not say whether it saves its keys'
     [ "$(field role) $(field connected_slaves) $(field cluster_enabled)" = 'master 0 0' ] || refuse 'it is a node of a cluster, or has replicas'
     cli info keyspace | grep -q '^db' || { echo empty; exit; }
-    if [ "$(setting appendonly)" = yes ]; then
+    if [ "$appends" = yes ]; then
       [ "$(field aof_last_write_status)" = ok ] || refuse 'it cannot write its keys to disk'
     elif [ -n "$(setting save)" ]; then
-      cli bgsave > /dev/null
-      for second in $(seq 40); do [ "$(field rdb_bgsave_in_progress)" = 1 ] || break; sleep 1; done
       [ "$(field rdb_last_bgsave_status)" = ok ] || refuse 'it cannot write its keys to disk'
     else
       case $(field maxmemory_policy) in allkeys*) echo empty; exit ;; esac
-      refuse 'it keeps its keys only in memory, so a stop would lose them'
+      refuse 'it keeps its keys only in memory'
     fi
-    printf 'path\t%s\nanswered\n' "$folder"
+    if cli info commandstats | grep -qE '^cmdstat_config(\|set)?:'; then
+      written=$({ sed -n 's/^ *appendonly  *//p' "$(field config_file)" 2> /dev/null
+        printf '%s\n' "$words" | sed -n '/^--appendonly$/{n;p;}'; } | tr -d "\"' \r" | tail -1)
+      [ "${written:-no}" = "$appends" ] ||
+        refuse "it runs with appendonly $appends but starts with appendonly ${written:-no}, so it would not load its keys again"
+    fi
+    printf 'path\t%s\nanswered\npause\n' "$folder"
+  # A save that is under way has older keys.
+  flush: |
+    await_save() { for second in $(seq 600); do [ "$(field rdb_bgsave_in_progress)" = 1 ] || return 0; sleep 1; done; exit 1; }
+    [ "$(field aof_enabled) $(field aof_last_write_status)" != '1 ok' ] || exit 0
+    await_save
+    [ "$(field rdb_changes_since_last_save)" != 0 ] || exit 0
+    cli bgsave | grep -q started && await_save && [ "$(field rdb_last_bgsave_status)" = ok ]
+# Only persistent messages in durable queues are on disk, and a stop discards the others too.
+- kind: rabbitmq
+  survey: |
+    hosts=$(rabbitmqctl -s list_vhosts name) &&
+      queues=$(printf '%s\n' "$hosts" | while read -r host; do
+        rabbitmqctl -s list_queues -p "$host" durable messages messages_persistent < /dev/null || exit
+      done) || { printf 'obstacle\tit does not say whether it has messages only in memory\n'; exit; }
+    printf '%s\n' "$queues" | while read -r durable all kept; do
+      [ "${all:-0}" = 0 ] || [ "$durable $all" = "true ${kept:-$all}" ] || printf 'obstacle\tit has messages only in memory\n'
+    done
+    echo pause
+- kind: mosquitto
+  stop: it saves its messages only now and then
+- kind: weaviate
+  stop: its vector indexes can have gaps after a power cut
+- kind: memcached
+  cache: true

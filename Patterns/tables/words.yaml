@@ -285,21 +285,23 @@
   words: [upload, uploads, data, media, db, sqlite, sqlite3, key, keys, pem, secret, secrets]
 
 # DataParts: the mounts that a snapshot leaves out, by their path or by a word of their last name
-- name: snapshots/settings-paths
-  words: [/etc, /usr/local/etc, /docker-entrypoint-initdb.d, /run, /var/run, /dev, /proc, /sys]
-- name: snapshots/copy-words
-  words: [backup, backups, dump, dumps, archive, certs, ssl, tls, secrets, scripts]
-# These two are only for applications, whose other host folders are searched for SQLite files.
-- name: snapshots/rebuilt-words
-  words: [cache, caches, node_modules, venv, vendor, bundle, target, build, dist, next, nuxt, tmp, log, logs]
-- name: snapshots/data-words
-  words: [data, db, database, databases, sqlite, storage, upload, uploads, media]
+# These paths of the host show its running system to a container, and hold no data of the stack, apart from the disks.
+- name: snapshots/host-state
+  words: [/proc, /sys, /dev, /run, /var/run, /lib/modules, /usr/lib/modules, /usr/share/zoneinfo, /tmp/.X11-unix,
+    /etc/localtime, /etc/timezone, /etc/machine-id, /etc/hosts, /etc/resolv.conf, /etc/passwd, /etc/group, /etc/ssl/certs]
+- name: snapshots/host-disks
+  words: [/run/media, /run/desktop/mnt, /dev/shm]
+# All programs of the host share these folders.
+- name: snapshots/host-folders
+  words: [/, /bin, /boot, /dev/shm, /etc, /home, /lib, /media, /mnt, /opt, /root, /sbin, /tmp, /usr, /usr/bin, /usr/lib,
+    /usr/local, /usr/local/bin, /usr/share, /var, /var/cache, /var/lib, /var/lib/docker, /var/lib/docker/containers,
+    /var/lib/docker/volumes, /var/log, /var/log/journal, /var/tmp, /Users, /Volumes, /private/tmp]
 
 # SQLiteFiles
 - name: snapshots/sqlite-endings
   words: [".db", ".db3", ".sqlite", ".sqlite3"]
 - name: snapshots/unsearched-folders
-  words: [".git", ".venv", venv, vendor, target, site-packages, ".mypy_cache", ".coverage", ".idea", ".vs", backup, backups]
+  words: [".git", ".venv", site-packages, ".mypy_cache", ".coverage", ".idea", ".vs"]
 
 # CommandPurpose
 - name: command/task-words

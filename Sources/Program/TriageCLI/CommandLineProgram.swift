@@ -2,6 +2,7 @@ import Basics
 import Essentials
 import Analysis
 import Findings
+import Fixing
 import Intake
 import LogStream
 import Collecting
@@ -53,6 +54,8 @@ package enum CommandLineProgram {
       terminal: terminal, readFile: readFile, writeOutput: writeOutput,
       isInterrupted: { Interruption.isRequested })
     if words == ["help", "all"] { return (HelpPage.overview(ofAll: true), "", 0) }
+    // Their scripts run without this program, so this is the only occasion to make them safe.
+    SnapshotStore(commandContext.environment).updateScripts()
     if words.first == "help", words.count > 1 { words = Array(words.dropFirst()) + ["--help"] }
     guard let first = words.first else {
       guard (try? AnalyzeInput.of([], terminal)) != nil else { return (HelpPage.overview(), "", 2) }

@@ -73,6 +73,13 @@ extension ContainerInspection {
     for (index, mount) in mounts.enumerated() where mount.type == "bind" {
       mounts[index].source = HostPath.source(of: mount, labels: labels)
     }
+    for written in host["Mounts"].elements {
+      let target = written["Target"].text?.split(separator: "/")
+      guard let subpath = written["VolumeOptions"]["Subpath"].text,
+        let index = mounts.firstIndex(where: { $0.destination.split(separator: "/") == target })
+      else { continue }
+      mounts[index].subpath = subpath
+    }
     tmpfsPaths = host["Tmpfs"].members.keys.sorted()
     imageLayers = (json["GraphDriver"]["Data"]["LowerDir"].text ?? "").split(separator: ":")
       .map(String.init)
@@ -158,6 +165,8 @@ extension ContainerMount {
       type: type, name: json["Name"].text.flatMap { $0.isEmpty ? nil : $0 },
       source: json["Source"].text ?? "", destination: json["Destination"].text ?? "",
       isWritable: json["RW"].text != "false")
+    // Only Podman has it here.
+    subpath = json["SubPath"].text ?? ""
   }
 }
 

@@ -8,6 +8,8 @@ package struct ContainerMount: Hashable, Sendable {
   package var source: String
   package var destination: String
   package var isWritable: Bool
+  /// The folder of a volume that is mounted in place of all of it, as written; else empty.
+  package var subpath: String = ""
 
   package init(
     type: String, name: String? = nil, source: String, destination: String, isWritable: Bool

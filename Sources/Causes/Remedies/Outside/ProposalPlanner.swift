@@ -2,7 +2,7 @@ package import Basics
 import ComposeFile
 package import Diagnosis
 import Findings
-import StackModel
+package import StackModel
 
 /// Makes a remedy of files that somebody else has edited.
 ///
@@ -20,6 +20,13 @@ package struct ProposalPlanner {
 
   /// A file of the input, by its path from the project's folder.
   package func file(_ path: String) -> [UInt8]? { rules.text.bytes(rules.text.inputPath(path)) }
+
+  /// The stack as some edits leave it.
+  package func stack(after edited: [Remedy.EditedFile]) -> Stack {
+    var files: [String: [UInt8]] = [:]
+    for file in edited { files[rules.text.inputPath(file.path)] = file.after }
+    return rules.text.stack(with: files)
+  }
 
   /// The remedy, without operations if no service gets the edits.
   ///

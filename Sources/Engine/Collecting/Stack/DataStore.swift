@@ -2,7 +2,7 @@ import Basics
 import BuiltInPatterns
 import ComposeFile
 package import Docker
-import StackModel
+package import StackModel
 import YAML
 
 /// A known server that stores data, with the calls of the engine that `backups.yaml` has for it.
@@ -19,6 +19,9 @@ package struct DataStore {
   package let count: [String]?
   package let manualDump: [String]?
   package let readyScript: String?
+  package let flushScript: String?
+  /// Why its files do not survive a power cut, where that holds for every such server.
+  package let stopReason: String?
   /// The environment that these calls need; unlike an argument, it shows in no list of processes.
   package let variables: [String: String]
 
@@ -27,6 +30,12 @@ package struct DataStore {
 
   private static let rows = BuiltInPatterns.table("backups")
   private static let commandVariable = "LOGTRIAGE_COMMAND"
+
+  /// Whether a product keeps what its clients cannot compute again.
+  package static func holdsData(_ product: Product) -> Bool {
+    !product.isStateless
+      && !rows.contains { row in row["kind"]?.text == product.kind && row["cache"]?.text == "true" }
+  }
 
   /// Nil for a container that is not known to store data.
   package init?(_ container: ContainerInspection) {
@@ -39,21 +48,26 @@ package struct DataStore {
     guard let kind = row?["kind"]?.text ?? product?.kind, !container.isOneOff,
       product?.isStateless != true
     else { return nil }
+    func script(_ key: String, of row: YAMLNode?, settings: String? = nil) -> String? {
+      guard let body = row?[key]?.text else { return nil }
+      return [settings, row?["login"]?.text, body].compactMap(\.self).joined(separator: " ")
+    }
     func call(_ key: String, of row: YAMLNode?, options: [String] = [], settings: String? = nil)
       -> [String]?
     {
-      guard let script = row?[key]?.text else { return nil }
-      let whole = [settings, row?["login"]?.text, script].compactMap(\.self).joined(separator: " ")
-      return ["exec"] + options + [container.name, "sh", "-c", whole]
+      script(key, of: row, settings: settings).map { whole in
+        ["exec"] + options + [container.name, "sh", "-c", whole]
+      }
     }
     (service, self.kind) = (container.service, kind)
-    isDatabase = row != nil || product?.isDatabase == true
+    isDatabase = row?["database"]?.text == "true" || product?.isDatabase == true
     dataPath = DataLocation(nil, container)?.path
     survey = call("survey", of: row, options: ["-e", Self.commandVariable])
     stopSurvey = call("survey", of: Self.rows.first { row in row["kind"]?.text == "any" })
     count = call("count", of: row, settings: "seconds=\(Self.countingSeconds);")
     manualDump = call("manual", of: row)
     readyScript = row?["ready"]?.text
+    (flushScript, stopReason) = (script("flush", of: row), row?["stop"]?.text)
     let words = (container.entrypoint + container.command).flatMap { word in
       word.contains("--") ? ShellWords.split(word) : [word]
     }

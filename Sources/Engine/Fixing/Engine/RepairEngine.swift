@@ -46,8 +46,8 @@ package final class RepairEngine {
   /// The remedies that were rolled back before another author was asked.
   var withdrawn: [Remedy] = []
   /// The snapshots that the next attempt needs.
-  var snapshotPlans: [SnapshotPlan] = []
-  /// The services whose snapshot this run has taken, or the user has waived.
+  var protection: DataProtection = DataProtection()
+  /// The services and servers whose snapshot this run has taken, or the user has waived.
   var settledSnapshots: Set<String> = []
   /// Whether the user has given `--no-backup`.
   package var waivesSnapshots: Bool = false

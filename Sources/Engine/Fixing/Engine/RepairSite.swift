@@ -27,6 +27,7 @@ package protocol RepairSite {
   var outputOfLastFailure: String { get }
   /// The standard output of one call with further variables; nil if it fails or takes longer.
   func output(of call: [String], variables: [String: String], seconds: Double) -> String?
+  func check(_ snapshot: Snapshot) -> SnapshotCheck
   func take(_ snapshot: Snapshot) -> SnapshotStore.Result
   /// With `announce`, it calls that before it changes or says anything, and prints no routine progress.
   func run(cluster call: ClusterCall, announce: (() -> Void)?) -> OperationResult

@@ -15,6 +15,11 @@ struct ComposeConfiguration: Decodable {
     let source: String?
     let target: String
     let readOnly: Bool?
+    let volume: VolumeOptions?
+  }
+
+  private struct VolumeOptions: Decodable {
+    let subpath: String?
   }
 
   private struct Volume: Decodable {
@@ -43,9 +48,11 @@ struct ComposeConfiguration: Decodable {
       guard volume.map(existingVolumes.contains) ?? (FileSystem.kind(of: source) != nil) else {
         return nil
       }
-      return ContainerMount(
+      var made = ContainerMount(
         type: mount.type, name: volume, source: source, destination: mount.target,
         isWritable: mount.readOnly != true)
+      made.subpath = mount.volume?.subpath ?? ""
+      return made
     }
     return container.mounts.isEmpty ? nil : container
   }

@@ -1,9 +1,11 @@
+import Analysis
 import Basics
 import Collecting
 import Diagnosis
 import Docker
 import Essentials
 import Findings
+import Remedies
 import StackModel
 
 /// The part of a repair that copies the stored data before code runs whose effect nobody can predict.
@@ -14,20 +16,25 @@ extension RepairEngine {
       || diagnosis.assessment.cause(of: remedy)?.failureClass == .databaseNotPrepared
   }
 
-  /// Plans the snapshots, and says before the confirmation what they interrupt.
+  /// Plans the snapshots, and says before the confirmation what they interrupt and lack.
   func planSnapshots(before remedy: Remedy) {
-    snapshotPlans = []
+    protection = DataProtection()
     guard mayChangeData(remedy) else { return }
-    if !waivesSnapshots {
-      let containers = storingContainers(for: remedy)
-      let services = Self.services(reachedBy: remedy, among: containers, diagnosis)
-      let paths = remedy.files.compactMap { file in site.resolvedPath(of: file.path) }
-      snapshotPlans = SnapshotPlanner(containers, editing: paths, on: site)
-        .plans(for: services.subtracting(settledSnapshots))
+    let containers = storingContainers(for: remedy)
+    let (changed, servers) = Self.services(reachedBy: remedy, among: containers, diagnosis)
+    let paths = remedy.files.compactMap { file in site.resolvedPath(of: file.path) }
+    protection = SnapshotPlanner(containers, editing: paths, on: site).protection(
+      changed: changed.subtracting(settledSnapshots), servers: servers.subtracting(settledSnapshots)
+    )
+    let outside = OutsideStores(
+      project: site.name, changed: containers.filter { changed.contains($0.service) }, ask: ask)
+    let stack = diagnosis.reading?.outcome.proposalPlanner?.stack(after: remedy.files)
+    protection.uncopied += outside.all(usedBy: changed, in: stack).filter { store in
+      !settledSnapshots.contains(store.owner)
     }
     let warning =
       "A rollback does not restore data. If this change alters stored data, only a backup brings it back."
-    user.show("", redacted(([warning] + snapshotPlans.map(\.sentence)).joined(separator: "\n")))
+    user.show("", redacted(([warning] + protection.sentences).joined(separator: "\n")))
   }
 
   /// The project's containers, and those that Compose would make for the other services of a remedy.
@@ -61,7 +68,7 @@ extension RepairEngine {
   /// Code may name any host, so a database counts without a known connection.
   private static func services(
     reachedBy remedy: Remedy, among containers: [ContainerInspection], _ diagnosis: FixDiagnosis
-  ) -> Set<String> {
+  ) -> (changed: Set<String>, servers: Set<String>) {
     let started = remedy.dependencyStep.map { index in remedy.steps[index].operations } ?? []
     let operated = remedy.operations.filter { operation in !started.contains(operation) }
     let edited = remedy.files.compactMap { file in
@@ -85,71 +92,81 @@ extension RepairEngine {
       return starting.contains(container.service)
         || isUp && (store.isDatabase || used.contains(container.service))
     }
-    return changed.union(servers.map(\.service))
+    return (changed, Set(servers.map(\.service)))
   }
 
-  /// Takes the planned snapshots; without one of them, only a person can let the change go on.
+  /// Takes the planned snapshots; for data that none holds, the change needs a waiver.
   func takeSnapshots(before remedy: Remedy) throws(FixFailure) {
     // No service is interrupted for a change that another one's obstacle then stops.
+    for data in protection.uncopied {
+      if !waivesSnapshots,
+        let command = data.manualDump.flatMap({ dumpCommand($0, of: data.owner) })
+      {
+        user.show("This command makes a dump of \(data.owner):\n  \(command)")
+      }
+      try requireWaiver(of: data.title, data.reason, before: remedy)
+    }
     var wanted: [Snapshot] = []
-    for plan in snapshotPlans where try isWanted(plan, before: remedy) {
+    for plan in protection.plans where try isWanted(plan, before: remedy) {
       wanted.append(plan.snapshot)
     }
-    for var snapshot in wanted where !site.isInterrupted {
-      site.holdSignals()
-      user.show("taking a snapshot of \(snapshot.title)")
-      snapshot.invocation = snapshot.invocation ?? invocation(of: remedy)
-      snapshot.settings = snapshot.invocation.flatMap(site.configuration)
-      let taken = site.take(snapshot)
-      if let command = taken.restoreCommand { result.restores.append((snapshot.title, command)) }
-      if snapshot.method == .stop, snapshot.isServer, !site.isInterrupted {
-        try restartEndedClients(of: snapshot.title)
-      }
-      guard let failure = taken.failure, !site.isInterrupted else { continue }
-      guard taken.restoreCommand == nil else {
-        throw FixFailure(reason: "\(redacted(failure)) No file was edited.", kind: .notApplied)
-      }
-      user.show("", redacted("The snapshot of \(snapshot.title) failed. \(failure)"))
-      try requireWaiver(of: snapshot.title, "its snapshot failed", before: remedy)
+    for snapshot in wanted where !site.isInterrupted { try take(snapshot, before: remedy) }
+    settledSnapshots.formUnion(
+      protection.plans.map(\.snapshot.title) + protection.uncopied.map(\.owner))
+  }
+
+  private func take(_ planned: Snapshot, before remedy: Remedy) throws(FixFailure) {
+    var snapshot = planned
+    site.holdSignals()
+    user.show("taking a snapshot of \(snapshot.title)")
+    snapshot.invocation = snapshot.invocation ?? invocation(of: remedy)
+    snapshot.settings = snapshot.invocation.flatMap(site.configuration)
+    snapshot.notes["lacks"] = protection.lacks(of: snapshot.title).map { redacted($0) + "\n" }
+      .joined()
+    let taken = site.take(snapshot)
+    if let command = taken.restoreCommand { result.restores.append((snapshot.title, command)) }
+    if snapshot.method == .stop, !site.isInterrupted { try restartEndedClients(of: snapshot.title) }
+    guard let failure = taken.failure, !site.isInterrupted else { return }
+    guard taken.restoreCommand == nil else {
+      throw FixFailure(reason: "\(redacted(failure)) No file was edited.", kind: .notApplied)
     }
-    settledSnapshots.formUnion(snapshotPlans.map(\.snapshot.title))
+    user.show("", redacted("The snapshot of \(snapshot.title) failed. \(failure)"))
+    try requireWaiver(of: snapshot.title, "its snapshot failed", before: remedy)
   }
 
   private func isWanted(_ plan: SnapshotPlan, before remedy: Remedy) throws(FixFailure) -> Bool {
     let service = plan.snapshot.title
-    guard plan.obstacles.isEmpty else {
-      if let command = plan.manualDump.flatMap({ dumpCommand($0, of: service) }) {
-        user.show("This command makes a dump of \(service):\n  \(command)")
-      }
-      try requireWaiver(of: service, redacted(plan.obstacles.listed(max: 3)), before: remedy)
-      return false
+    let reason: String
+    if let stopReason = plan.stopReason {
+      let question = "Stop \(service) to take its snapshot?"
+      if user.answer(question, byDefault: plan.isStopSurveyed) == true { return true }
+      reason = "\(stopReason), and it is only stopped if you confirm that in a terminal"
+    } else {
+      let question = "Take a snapshot of \(service) first (recommended)?"
+      if let answer = user.answer(question, byDefault: true) { return answer }
+      guard plan.isLarge else { return true }
+      reason = "it holds more than 1 GB, which is only copied if you confirm that in a terminal"
     }
-    let question = "Take a snapshot of \(service) first (recommended)?"
-    if let answer = user.answer(question, byDefault: true) { return answer }
-    guard plan.isLarge else { return true }
-    let reason = "it holds more than 1 GB, which is only copied if you confirm that in a terminal"
-    throw refusal(without: service, reason, before: remedy)
+    try requireWaiver(of: service, reason, before: remedy)
+    return false
   }
 
-  private func requireWaiver(of service: String, _ reason: String, before remedy: Remedy)
+  private func requireWaiver(of data: String, _ reason: String, before remedy: Remedy)
     throws(FixFailure)
   {
-    let question = "Apply the change without a snapshot of \(service)?"
-    guard user.answer(question, byDefault: false) != true else { return }
-    throw refusal(without: service, reason, before: remedy)
-  }
-
-  private func refusal(without service: String, _ reason: String, before remedy: Remedy)
-    -> FixFailure
-  {
+    let missing = redacted("no snapshot of \(data): \(reason)")
+    let question = redacted("Apply the change without a snapshot of \(data)?")
+    if waivesSnapshots || user.answer(question, byDefault: false) == true {
+      result.notes.append("There is \(missing).")
+      return
+    }
     result.nextSteps.append(
       (
-        "Once you have a backup of your own, this applies the change without any snapshot:",
+        "Once you have a backup of your own, this applies the change and copies only what it can:",
         [continuation(of: remedy) + " --no-backup"]
       ))
-    return FixFailure(
-      reason: "the change was not applied, because there is no snapshot of \(service): \(reason)",
-      kind: .notApplied)
+    throw FixFailure(
+      reason: "the change was not applied, because there is \(missing)", kind: .notApplied)
   }
 
   /// A command that writes a private file outside of the build context, and replaces no earlier one.

@@ -21,7 +21,7 @@ struct SQLiteFiles {
   private static let endings = BuiltInPatterns.words("snapshots/sqlite-endings")
   private static let skippedNames = Set(BuiltInPatterns.words("snapshots/unsearched-folders"))
 
-  /// Searches a folder, without the paths that are mounted by themselves.
+  /// Searches a folder, without the paths that other servers keep their data in.
   init(in folder: String, skipping mounted: Set<String>) {
     var (waiting, seen) = ([""], 0)
     while let prefix = waiting.popLast() {

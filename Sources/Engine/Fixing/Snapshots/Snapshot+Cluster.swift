@@ -25,8 +25,9 @@ extension Snapshot {
     var parts: [Part] = []
     for node in nodes {
       let data = DataParts(
-        ofServer: node, dataPaths: [node.weaviateDataPath].compactMap(\.self), surroundings)
-      if let obstacle = data.obstacles.first {
+        of: node, dataPaths: [node.weaviateDataPath].compactMap(\.self), surroundings)
+      if let obstacle = data.obstacles.first ?? data.gaps.first.map({ "\($0.path): \($0.reason)" })
+      {
         throw FixFailure(reason: "on \(node.service), \(obstacle)")
       }
       parts += data.parts
@@ -36,7 +37,7 @@ extension Snapshot {
     }
     let members = nodes.map { node in Member(container: node.name, service: node.service) }
     self.init(
-      project: project, title: "the cluster", members: members, parts: parts.distinct(by: \.source))
+      project: project, title: "the cluster", members: members, parts: parts.outermost)
     (self.invocation, self.files) = (invocation, files)
   }
 }

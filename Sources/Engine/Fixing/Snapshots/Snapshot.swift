@@ -29,8 +29,16 @@ package struct Snapshot: Equatable, Sendable {
     /// The member that mounts it, and where.
     package var container: String
     package var destination: String
-    /// Whether it is a file of an SQLite database, which survives a power cut.
-    var isSQLite: Bool = false
+    /// Its path below `destination`; empty if the mount is the part.
+    var innerPath: String = ""
+    /// For each file of an SQLite database, the subpath of the main one.
+    var database: String?
+
+    /// The path in the container; the files of a database share one.
+    var name: String {
+      let ending = database.map { main in subpath.count - main.count } ?? 0
+      return innerPath.isEmpty ? destination : "\(destination)/\(innerPath.dropLast(ending))"
+    }
 
     /// Whether it can be written as an option of `docker run`, and read back from the script's lists.
     var isMountable: Bool {
@@ -46,6 +54,7 @@ package struct Snapshot: Equatable, Sendable {
 
   /// What keeps the members from writing during the copy.
   package enum Method: String, Sendable {
+    /// It loses what is only in memory, so a person has to agree.
     case stop
     /// Only for a store that survives a power cut whole.
     case pause
@@ -62,6 +71,8 @@ package struct Snapshot: Equatable, Sendable {
   package var isServer: Bool = true
   /// A script for a member that succeeds once it handles requests.
   package var readyScript: String?
+  /// A script with which a running member writes to disk what it has only in memory.
+  var flushScript: String?
   /// The images that may provide a shell, since those of the members need none.
   package var helperImages: [String] = []
   /// How Compose made the members, and the output of `docker compose config`, which has secrets.
@@ -73,6 +84,8 @@ package struct Snapshot: Equatable, Sendable {
   package var earlierTexts: [String: String] = [:]
   /// The services that use the members, and must not run during a restore.
   package var clients: [String] = []
+  /// Further files of its folder, by their names, which the script reads.
+  package var notes: [String: String] = [:]
 
   package init(project: String, title: String, members: [Member], parts: [Part]) {
     (self.project, self.title, self.members, self.parts) = (project, title, members, parts)

@@ -16,13 +16,16 @@ struct SnapshotPlanner {
 
   private static let callSeconds = 60.0
   /// Public images with a shell, for a project that has none; they are never pulled.
-  private static let shellImages = ["busybox", "alpine", "debian", "ubuntu"]
+  private static let shellImages = ["debian", "ubuntu", "busybox", "alpine"]
 
   init(_ containers: [ContainerInspection], editing paths: [String], on site: any RepairSite) {
     (self.site, self.containers) = (site, containers)
     let mounts = containers.flatMap(\.mounts)
     surroundings.projectPaths = [site.folder] + paths
     surroundings.mountedPaths = Set(mounts.map(\.source))
+    surroundings.serverPaths = Set(
+      containers.filter { container in DataStore(container) != nil }.flatMap(\.mounts).map(\.source)
+    )
     let names = mounts.compactMap(\.name).distinct()
     let format =
       #"{{.Name}}|{{index .Options "type"}}|{{index .Options "o"}}|{{index .Options "device"}}"#
@@ -37,23 +40,33 @@ struct SnapshotPlanner {
   }
 
   /// One plan for each service that has data; what two of them share is in the first, and servers lead.
-  func plans(for services: Set<String>) -> [SnapshotPlan] {
-    let chosen = containers.filter { container in services.contains(container.service) }
+  ///
+  /// `changed` are the services that get new code, and `servers` those that this code may use.
+  func protection(changed: Set<String>, servers: Set<String>) -> DataProtection {
+    let chosen = containers.filter { changed.union(servers).contains($0.service) }
       .distinct(by: \.service).map { container in (container, DataStore(container)) }
-    var plans: [SnapshotPlan] = []
+    var protection = DataProtection()
+    var covered: [Snapshot.Part] = []
     for (container, store) in chosen.filter({ $0.1 != nil }) + chosen.filter({ $0.1 == nil }) {
-      let covered = plans.flatMap(\.snapshot.parts)
-      let plan =
-        store.map { store in self.plan(ofServer: container, store) }
-        ?? plan(ofApplication: container, beside: covered)
-      if let plan = plan.flatMap(measured) { plans.append(plan) }
+      var found = store.flatMap { store in draft(ofServer: container, store) }
+      if found == nil, changed.contains(container.service) { found = draft(of: container) }
+      guard var draft = found else { continue }
+      draft.drop(coveredBy: covered)
+      if draft.obstacles.isEmpty, !draft.plan.snapshot.parts.isEmpty {
+        draft.apply(site.check(draft.plan.snapshot))
+      }
+      covered += draft.plan.snapshot.parts
+      draft.add(to: &protection)
     }
-    return plans
+    return protection
   }
 
-  private func plan(ofServer container: ContainerInspection, _ store: DataStore) -> SnapshotPlan? {
+  /// Nil if the container holds no data of that server.
+  private func draft(ofServer container: ContainerInspection, _ store: DataStore) -> SnapshotDraft?
+  {
+    let isRunning = container.state.status == "running"
     func survey(_ call: [String]?) -> StoreSurvey {
-      guard let call, container.state.status == "running" else { return StoreSurvey("") }
+      guard let call, isRunning else { return StoreSurvey("") }
       return StoreSurvey(
         site.output(of: call, variables: store.variables, seconds: Self.callSeconds) ?? "")
     }
@@ -61,23 +74,49 @@ struct SnapshotPlanner {
     guard !answer.isEmpty else { return nil }
     let usual = [store.dataPath].compactMap(\.self).filter { path in mayHold(path, container) }
     let paths = answer.paths.isEmpty ? usual : answer.paths
-    let data = DataParts(ofServer: container, dataPaths: paths, surroundings)
-    var plan = plan(of: container, data.parts, method: answer.allowsPause ? .pause : .stop)
-    plan.obstacles = answer.obstacles + data.obstacles + plan.obstacles
-    if data.parts.isEmpty, data.obstacles.isEmpty {
-      guard store.isDatabase, plan.isRunning else { return nil }
-      plan.obstacles.append("its data is on no volume")
+    var draft = draft(of: container, dataPaths: paths)
+    if draft.plan.snapshot.parts.isEmpty, draft.obstacles.isEmpty {
+      guard store.isDatabase, isRunning else { return nil }
+      draft.obstacles.append("its data is on no volume")
     }
-    if !answer.allowsPause { plan.obstacles += survey(store.stopSurvey).obstacles }
+    // A part of a server's data is no use, and only its own answer tells which mounts that is on.
+    draft.essential = draft.plan.snapshot.parts.filter { part in
+      answer.paths.isEmpty
+        || part.database == nil
+          && paths.contains { $0.isWithin(part.name) || part.name.isWithin($0) }
+    }
+    draft.obstacles =
+      answer.obstacles + draft.obstacles + clusterObstacles(of: container, store, answer)
+    let unanswered =
+      store.survey == nil ? nil : "it has not said that its files survive a power cut"
+    if isRunning, !answer.allowsPause,
+      let reason = answer.stopReasons.first ?? store.stopReason ?? unanswered
+    {
+      (draft.plan.snapshot.method, draft.plan.stopReason) = (.stop, reason)
+      draft.plan.isStopSurveyed = answer.knowsReplicas
+      draft.obstacles +=
+        survey(store.stopSurvey).obstacles
+        + draft.memoryPaths.map { path in "\(path) is on a tmpfs, which a stop empties" }
+    }
+    draft.plan.snapshot.isServer = true
+    (draft.plan.snapshot.readyScript, draft.manualDump) = (store.readyScript, store.manualDump)
+    draft.plan.snapshot.flushScript = answer.knowsReplicas ? store.flushScript : nil
+    return draft
+  }
+
+  private func clusterObstacles(
+    of container: ContainerInspection, _ store: DataStore, _ answer: StoreSurvey
+  ) -> [String] {
+    let storage = Set(
+      replicas(of: container).map { replica in Set(replica.mounts.map(\.identity)) })
     let peers = containers.filter { other in
-      other.name != container.name && other.state.status == "running"
-        && DataStore(other)?.kind == store.kind && other.service != container.service
+      other.state.status == "running" && DataStore(other)?.kind == store.kind
+        && other.service != container.service
     }
-    if !answer.knowsReplicas, !peers.isEmpty {
-      plan.obstacles.append("it may form a cluster with \(peers.map(\.service).listed(max: 3))")
-    }
-    (plan.snapshot.readyScript, plan.manualDump) = (store.readyScript, store.manualDump)
-    return plan
+    let mayFormCluster = !answer.knowsReplicas && !peers.isEmpty
+    return (storage.count > 1 ? ["its replicas have separate data"] : [])
+      + (mayFormCluster
+        ? ["it may form a cluster with \(peers.map(\.service).listed(max: 3))"] : [])
   }
 
   /// False if a container has written nothing to a path on no mount, as a job with a server's image.
@@ -89,114 +128,52 @@ struct SnapshotPlanner {
     return changes.contains(" \(path)/")
   }
 
-  private func plan(ofApplication container: ContainerInspection, beside covered: [Snapshot.Part])
-    -> SnapshotPlan?
-  {
-    guard Product(image: container.ownImage, atLeast: .repackaged)?.isStateless != true else {
-      return nil
-    }
-    let data = DataParts(ofApplication: container, surroundings)
-    let parts = data.parts.filter { part in !covered.contains { other in other.contains(part) } }
-    guard !parts.isEmpty || !data.obstacles.isEmpty else { return nil }
-    var plan = plan(of: container, parts, method: parts.allSatisfy(\.isSQLite) ? .pause : .stop)
-    plan.obstacles += data.obstacles
-    plan.snapshot.isServer = false
-    return plan
+  private func replicas(of container: ContainerInspection) -> [ContainerInspection] {
+    containers.filter { other in other.service == container.service }
   }
 
-  /// A plan with the obstacles that any container can have.
-  private func plan(
-    of container: ContainerInspection, _ parts: [Snapshot.Part], method: Snapshot.Method
-  ) -> SnapshotPlan {
-    let replicas = containers.filter { other in other.service == container.service }
-    let members = replicas.map { one in Snapshot.Member(container: one.name, service: one.service) }
-    var plan = SnapshotPlan(
-      snapshot: Snapshot(
-        project: site.name, title: container.service, members: members, parts: parts))
-    (plan.snapshot.method, plan.snapshot.invocation) = (method, container.invocation)
-    plan.isRunning = replicas.contains { replica in replica.state.status == "running" }
-    func identity(at destination: String, in replica: ContainerInspection) -> String? {
-      replica.mount(holding: destination)?.identity
+  /// The draft of any service, which is paused for the copy.
+  private func draft(of container: ContainerInspection, dataPaths: [String] = []) -> SnapshotDraft {
+    let replicas = replicas(of: container)
+    let data = replicas.map { one in DataParts(of: one, dataPaths: dataPaths, surroundings) }
+    var snapshot = Snapshot(
+      project: site.name, title: container.service,
+      members: replicas.map { one in Snapshot.Member(container: one.name, service: one.service) },
+      parts: data.flatMap(\.parts).outermost)
+    (snapshot.method, snapshot.isServer) = (.pause, false)
+    snapshot.invocation = container.invocation
+    let images = (replicas + containers).map(\.imageID) + containers.map(\.image) + Self.shellImages
+    snapshot.helperImages = images.filter(ShellWord.isPlain).distinct()
+    var draft = SnapshotDraft(plan: SnapshotPlan(snapshot: snapshot))
+    draft.plan.isRunning = replicas.contains { replica in replica.state.status == "running" }
+    (draft.obstacles, draft.gaps) = (data.flatMap(\.obstacles), data.flatMap(\.gaps))
+    draft.projectFolders = data.flatMap(\.projectFolders).distinct()
+    draft.memoryPaths = replicas.flatMap(usedMemoryPaths).distinct()
+    draft.refusals = snapshot.parts.compactMap { part in
+      obstacle(to: part, of: container).map { reason in (part, reason) }
     }
-    for part in parts {
-      if Set(replicas.map { replica in identity(at: part.destination, in: replica) }).count > 1 {
-        plan.obstacles.append("its replicas have separate data")
-      }
-      let isHeld = containers.contains { other in
-        other.service != container.service && other.state.status == "running"
-          && other.mounts.contains { mount in mount.name == part.source }
-      }
-      if memoryVolumes.contains(part.source), !isHeld {
-        plan.obstacles.append("\(part.destination) is on a tmpfs, which a stop empties")
-      }
-      if !part.isMountable { plan.obstacles.append("a path of its data has unusual characters") }
-    }
-    if container.state.status == "paused" { plan.obstacles.append("it is paused") }
-    if container.isRemovedAtStop { plan.obstacles.append("a stop would delete its container") }
-    if method == .stop, plan.isRunning {
-      plan.obstacles += Self.memoryPaths(of: container).map { path in
-        "\(path) is on a tmpfs, which a stop empties"
-      }
-    }
-    return plan
+    return draft
   }
 
-  private static func memoryPaths(of container: ContainerInspection) -> [String] {
+  private func obstacle(to part: Snapshot.Part, of container: ContainerInspection) -> String? {
+    let isHeld = containers.contains { other in
+      other.service != container.service && other.state.status == "running"
+        && other.mounts.contains { mount in mount.name == part.source }
+    }
+    if memoryVolumes.contains(part.source), !isHeld { return SnapshotDraft.inMemory }
+    if !part.isMountable { return "its path has unusual characters" }
+    if container.state.status == "paused" { return "its container is paused" }
+    return container.isRemovedAtStop ? "the stop for a restore would delete its container" : nil
+  }
+
+  /// The paths of its tmpfs mounts that may hold data.
+  private func usedMemoryPaths(of container: ContainerInspection) -> [String] {
+    guard container.state.status == "running" else { return [] }
     let mounted = container.mounts.filter { mount in mount.type == "tmpfs" }.map(\.destination)
     return (container.tmpfsPaths + mounted).filter { path in
       path.lastPathPart != "tmp" && !ContainerChanges.isDisposable(path)
-        && !ContainerChanges.isLog(path)
+        && !ContainerChanges.isLog(path) && ask(["exec", container.name, "ls", "-A", path]) != ""
     }
-  }
-
-  /// The plan with its size and an image that can restore it; nil if the parts are empty.
-  private func measured(_ draft: SnapshotPlan) -> SnapshotPlan? {
-    var plan = draft
-    plan.obstacles = plan.obstacles.distinct()
-    guard plan.obstacles.isEmpty else { return plan }
-    let own = containers.filter { container in container.service == plan.snapshot.title }
-    let images = (own + containers).map(\.imageID) + containers.map(\.image) + Self.shellImages
-    let candidates = images.filter(ShellWord.isPlain).distinct()
-    guard let index = candidates.firstIndex(where: hasShell) else {
-      plan.obstacles = ["no image of the project has a shell for a restore; pull busybox"]
-      return plan
-    }
-    plan.snapshot.helperImages = Array(candidates[index...])
-    let parts = Array(plan.snapshot.parts.enumerated())
-    let mounts = parts.map { number, part in
-      let type = part.kind == .bind ? "bind" : "volume"
-      return "--mount=type=\(type),source=\(part.source),target=/snapshot/\(number),readonly"
-    }
-    let paths = parts.map { number, part in "/snapshot/\(number)/\(part.subpath)" }
-    let script = """
-      for path; do for entry in "$path"* "$path".[!.]*; do
-        [ ! -e "$entry" ] || { du -sk "$path" 2> /dev/null; break; }
-      done; done; true
-      """
-    guard let sizes = run(script, paths, in: candidates[index], options: mounts) else {
-      return plan
-    }
-    let numbers = sizes.split(separator: "\n").compactMap { line in
-      UInt32(line.prefix(while: \.isNumber))
-    }
-    plan.kilobytes = numbers.map(Int.init).reduce(0, +)
-    return sizes.isEmpty ? nil : plan
-  }
-
-  private func hasShell(_ image: String) -> Bool {
-    run("command -v rm && command -v du && command -v df", [], in: image) != nil
-  }
-
-  /// Runs a script in a container of its own, which no diagnosis takes for a part of the project.
-  private func run(
-    _ script: String, _ arguments: [String], in image: String, options: [String] = []
-  ) -> String? {
-    let isolation = [
-      "--pull=never", "--network=none", "--no-healthcheck", "--user=0:0", "--workdir=/",
-      "--security-opt=label=disable", "--label=com.docker.compose.project=",
-      "--label=com.docker.compose.service=", "--entrypoint=sh",
-    ]
-    return ask(["run", "--rm"] + isolation + options + [image, "-c", script, "sh"] + arguments)
   }
 
   private func ask(_ call: [String]) -> String? {

@@ -26,6 +26,9 @@ package struct SnapshotStore {
   private let environment: [String: String]
 
   private static let scriptName = "restore.sh"
+  private static let maxScriptBytes = 16 << 20
+  /// The name of a folder that only exists during a check.
+  private static let checkPrefix = ".check-"
   /// The script writes these when a snapshot is whole, and while a restore is under way.
   private static let (manifest, restoreMark) = ("manifest", "restoring")
 
@@ -34,9 +37,28 @@ package struct SnapshotStore {
     self.environment = environment
   }
 
+  private static func newIdentity() -> String { UUID().uuidString.prefix(8).lowercased() }
+
+  /// Measures the parts of a snapshot, and finds out whether a restore could replace them.
+  package func check(_ snapshot: Snapshot) -> SnapshotCheck {
+    let identity = Self.newIdentity()
+    guard let folder = root.map({ root in "\(root)/\(Self.checkPrefix)\(identity)" }) else {
+      return SnapshotCheck("", failure: "HOME is not set")
+    }
+    defer { try? FileManager.default.removeItem(atPath: folder) }
+    do {
+      var output = ""
+      try write(snapshot, identity: identity, to: folder)
+      let failure = try runScript(["check"], in: folder) { text in output += text }
+      return SnapshotCheck(output, failure: failure)
+    } catch {
+      return SnapshotCheck("", failure: "\(folder) cannot be written: \(error.reason)")
+    }
+  }
+
   /// Takes a snapshot, and passes on the lines of its progress; signals have to be held meanwhile.
   package func take(_ snapshot: Snapshot, progress: (String) -> Void) -> Result {
-    let identity = UUID().uuidString.prefix(8).lowercased()
+    let identity = Self.newIdentity()
     let name = [snapshot.project, snapshot.title, Phrase.day(.systemTime), identity]
       .map { word in word.filter { $0.isAlphanumeric(or: "._-") }.prefix(60) }
     guard let folder = root.map({ root in "\(root)/\(name.joined(separator: "-"))" }) else {
@@ -69,6 +91,9 @@ package struct SnapshotStore {
       guard let text = snapshot.earlierTexts[path] else { continue }
       try NewFile.write(text.utf8, to: "\(folder)/file-\(index + 1)", isPrivate: true)
     }
+    for (name, text) in snapshot.notes {
+      try NewFile.write(text.utf8, to: "\(folder)/\(name)", isPrivate: true)
+    }
     let engine = DockerProgram(environment: environment).name
     try NewFile.write(
       snapshot.script(engine: engine, identity: identity).utf8, to: "\(folder)/\(Self.scriptName)",
@@ -97,8 +122,23 @@ package struct SnapshotStore {
   }
 
   private static func restoreCommand(in folder: String) -> String? {
-    guard FileSystem.kind(of: "\(folder)/\(manifest)") != nil else { return nil }
-    return ShellWord.line(["sh", "\(folder)/\(scriptName)"])
+    let isWhole = [manifest, scriptName].allSatisfy {
+      FileSystem.kind(of: "\(folder)/\($0)") != nil
+    }
+    return isWhole ? ShellWord.line(["sh", "\(folder)/\(scriptName)"]) : nil
+  }
+
+  /// Gives the scripts of earlier releases today's restore, unless one is under way.
+  package func updateScripts() {
+    for copies in folders.map(Self.copies) where !copies.contains(where: Self.isRestoring) {
+      for path in copies.map({ folder in "\(folder)/\(Self.scriptName)" }) {
+        guard let file = try? FileDescriptor(reading: path, isBlocking: false),
+          let bytes = try? file.contents(limit: Self.maxScriptBytes),
+          let script = SnapshotScript.updated(String(decoding: bytes, as: UTF8.self))
+        else { continue }
+        try? NewFile.write(script.utf8, to: path, isPrivate: true)
+      }
+    }
   }
 
   /// Says how to finish a restore that has left a project with half of its files.
@@ -130,7 +170,11 @@ package struct SnapshotStore {
     }
   }
 
-  private var folders: [String] { (root.map(StateFolder.paths) ?? []).filter(StateFolder.isFolder) }
+  private var folders: [String] {
+    (root.map(StateFolder.paths) ?? []).filter { path in
+      StateFolder.isFolder(path) && path.lastPathPart?.hasPrefix(Self.checkPrefix) == false
+    }
+  }
 
   /// A snapshot's folder, and those of the data that its restores have replaced.
   private static func copies(in folder: String) -> [String] {

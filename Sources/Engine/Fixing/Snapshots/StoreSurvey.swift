@@ -7,6 +7,8 @@ struct StoreSurvey {
   private(set) var paths: [String] = []
   /// Whether all of its data survives a power cut.
   private(set) var allowsPause: Bool = false
+  /// What would not survive one.
+  private(set) var stopReasons: [String] = []
   /// Whether it was asked for its replicas and its primary.
   private(set) var knowsReplicas: Bool = false
   /// Whether it holds nothing that could be lost.
@@ -19,6 +21,7 @@ struct StoreSurvey {
       case ("obstacle", let reason?): obstacles.append(reason.shortened(to: 200))
       case ("path", let path?) where path.hasPrefix("/"):
         paths.append("/" + path.split(separator: "/").joined(separator: "/"))
+      case ("stop", let reason?): stopReasons.append(reason.shortened(to: 200))
       case ("pause", nil): allowsPause = true
       case ("answered", nil): knowsReplicas = true
       case ("empty", nil): isEmpty = true

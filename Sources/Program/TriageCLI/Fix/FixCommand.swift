@@ -33,7 +33,7 @@ struct FixCommand: Command {
         name: "--discard-unsaved",
         summary: "continue even if the service loses data outside of volumes"),
       OptionSyntax(
-        name: "--no-backup", summary: "repair without the snapshot of the data that comes first"),
+        name: "--no-backup", summary: "repair although some data cannot be copied first"),
       OptionSyntax(name: "--undo", summary: "restore the files that the last repair edited"),
       OptionSyntax(
         name: "--timeout", value: .seconds(1...3600),

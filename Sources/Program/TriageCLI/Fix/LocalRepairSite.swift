@@ -90,6 +90,10 @@ final class LocalRepairSite: RepairSite {
     project.text(of: call, variables: variables, seconds: seconds)
   }
 
+  func check(_ snapshot: Snapshot) -> SnapshotCheck {
+    SnapshotStore(commandContext.environment).check(snapshot)
+  }
+
   func take(_ snapshot: Snapshot) -> SnapshotStore.Result {
     SnapshotStore(commandContext.environment).take(snapshot) { line in user.show(line) }
   }

@@ -21,7 +21,7 @@ package struct Connection: Sendable {
   static let databaseWords: Set<String> = ["DB", "DATABASE", "DATABASES", "DATASOURCE", "SQL"]
 
   /// Whether its settings speak of a database, whichever product that is.
-  var isToDatabase: Bool { !Self.databaseWords.isDisjoint(with: family) }
+  package var isToDatabase: Bool { !Self.databaseWords.isDisjoint(with: family) }
 
   /// The port that the client asks: the written one, or that of its scheme or product.
   package var requestedPort: Int? {

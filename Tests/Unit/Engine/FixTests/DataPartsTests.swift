@@ -37,18 +37,18 @@ struct DataPartsTests {
   }
 
   @Test(arguments: [
-    ("wal:/wal", true), ("logs:/var/log/mysql", true), ("wal:/wal:ro", false),
-    ("./old:/backups", false), ("./sql:/docker-entrypoint-initdb.d", false), (".:/project", false),
+    ("wal:/wal", true), ("logs:/var/log/mysql", true), ("./old:/backups", true),
+    ("wal:/wal:ro", false), (".:/project", false),
   ])
-  func aServerHasAllMountsButSettingsAndBackups(mount: String, isPart: Bool) throws {
+  func aServerHasAllWritableMountsButTheProject(mount: String, isPart: Bool) throws {
     try folder.write("shop/compose.yaml", "")
-    let data = DataParts(ofServer: container("db:/data", mount), dataPaths: ["/data"], surroundings)
+    let data = DataParts(of: container("db:/data", mount), dataPaths: ["/data"], surroundings)
     #expect(data.parts.count == (isPart ? 2 : 1) && data.obstacles.isEmpty)
   }
 
   @Test func aRestoreNeverReplacesTheProjectFolder() throws {
     try folder.write("shop/compose.yaml", "")
-    let data = DataParts(ofServer: container(".:/data"), dataPaths: ["/data"], surroundings)
+    let data = DataParts(of: container(".:/data"), dataPaths: ["/data"], surroundings)
     #expect(data.parts.isEmpty && !data.obstacles.isEmpty)
   }
 
@@ -56,31 +56,59 @@ struct DataPartsTests {
   func dataOnATmpfsIsAnObstacle(tmpfs: String, isObstacle: Bool) {
     var server = container("db:/data")
     server.tmpfsPaths = [tmpfs]
-    let data = DataParts(ofServer: server, dataPaths: ["/data", "/data/wal"], surroundings)
+    let data = DataParts(of: server, dataPaths: ["/data", "/data/wal"], surroundings)
     #expect(data.obstacles.isEmpty != isObstacle)
   }
 
   @Test(arguments: [
-    ("state:/var/lib/app", true), ("./uploads:/srv/files", true), ("./src:/app", false),
-    ("modules:/app/node_modules", false), (".:/data", false),
+    ("mail:/var/mail-archive", true), ("./documents:/srv/cache", true),
+    ("./state.json:/etc/state.json", true), (".:/data", false),
   ])
-  func anApplicationHasItsDataAndNotItsCode(mount: String, isPart: Bool) throws {
-    for name in ["uploads/a.png", "src/app.py"] { try folder.write("shop/" + name, "x") }
-    #expect(DataParts(ofApplication: container(mount), surroundings).parts.isEmpty != isPart)
+  func theNameOfAMountDecidesNothing(mount: String, isPart: Bool) throws {
+    for name in ["documents/a.png", "state.json"] { try folder.write("shop/" + name, "x") }
+    #expect(DataParts(of: container(mount), surroundings).parts.isEmpty != isPart)
+  }
+
+  @Test(arguments: [
+    ("/var/run/docker.sock", 0, 0), ("/etc/localtime", 0, 0), ("/var/log", 0, 1),
+    ("/var/log/shop", 1, 0), ("/run/media/disk", 1, 0),
+  ])
+  func aRestoreNeverReplacesTheSystemOfTheHost(source: String, parts: Int, gaps: Int) {
+    var application = container("./x:/x")
+    application.mounts[0].source = source
+    let data = DataParts(of: application, surroundings)
+    #expect(data.parts.count == parts && data.gaps.count == gaps)
+  }
+
+  @Test(arguments: [(#", "VolumeOptions": {"Subpath": "./api/"}"#, "api"), ("", "")])
+  func onlyTheMountedFolderOfAVolumeIsAPart(options: String, subpath: String) throws {
+    let json = """
+      [{"Id": "a", "HostConfig": {"Mounts": [{"Target": "/data/"\(options)}]},
+        "Mounts": [{"Type": "volume", "Name": "shared", "Destination": "/data", "RW": true}]}]
+      """
+    let application = try #require(try ContainerInspection.list(json: Array(json.utf8)).first)
+    #expect(DataParts(of: application, surroundings).parts.map(\.subpath) == [subpath])
+  }
+
+  @Test(arguments: [("./files/new:/new", 1), ("./files-new:/new", 2)])
+  func aFolderInsideAnotherPartIsCopiedOnce(mount: String, count: Int) {
+    let data = DataParts(of: container("./files:/files", mount), surroundings)
+    #expect(data.parts.outermost.count == count)
   }
 
   @Test func aDatabaseBesideTheCodeIsFoundByItsContent() throws {
     try writeDatabase("var/orders")
     try folder.write("shop/Thumbs.db", String(repeating: "x", count: 512))
-    let parts = DataParts(ofApplication: container(".:/app"), surroundings).parts
+    let parts = DataParts(of: container(".:/app"), surroundings).parts
     #expect(parts.map(\.subpath) == ["", "-wal", "-shm", "-journal"].map { "var/orders" + $0 })
   }
 
   @Test(arguments: [("\u{1}", false), ("\u{2}", true)])
   func aDatabaseThatIsMountedAloneMustHaveNoWriteAheadLog(format: String, isObstacle: Bool) throws {
     try writeDatabase("app.db", journalFormat: format)
-    let data = DataParts(ofApplication: container("./app.db:/app.db"), surroundings)
-    #expect(data.parts.map(\.subpath) == ["app.db"] && data.obstacles.isEmpty != isObstacle)
+    let data = DataParts(of: container("./app.db:/app.db"), surroundings)
+    #expect(data.parts.map(\.subpath) == (isObstacle ? [] : ["app.db"]))
+    #expect(data.gaps.isEmpty != isObstacle)
   }
 
   @Test(arguments: [(["shop_db"], true), ([], false)])

@@ -71,28 +71,52 @@ struct DataProtectionTests {
     #expect(site.starts.isEmpty != isWaived && result.restores.isEmpty)
   }
 
-  @Test func theOptionWaivesAllSnapshots() throws {
+  @Test(arguments: [("obstacle\tit has replicas", 0), ("answered", 0), ("pause", 1)])
+  func theOptionWaivesOnlyWhatCannotBeCopied(survey: String, snapshots: Int) throws {
     let site = try Self.site()
-    (site.waivesSnapshots, site.survey) = (true, "obstacle\tit has replicas")
-    #expect(try site.repair().outcome == .repaired && site.snapshots.isEmpty)
+    (site.waivesSnapshots, site.survey) = (true, survey)
+    let result = try site.repair()
+    #expect(result.outcome == .repaired && site.snapshots.count == snapshots)
+    #expect(result.notes.joined().contains("There is no snapshot of postgres") == (snapshots == 0))
   }
 
   @Test(
-    arguments: [("pause", Snapshot.Method.pause), ("answered", .stop), (nil, .stop)]
-      as [(String?, Snapshot.Method)])
-  func aServerIsOnlyPausedIfItSaysThatThisIsEnough(survey: String?, method: Snapshot.Method) throws
-  {
+    arguments: [
+      ("pause", [:], .pause), ("answered", [:], nil), (nil, [:], nil),
+      ("answered", ["Stop": true], .stop), ("answered", ["Stop": false], nil),
+    ] as [(String?, [String: Bool], Snapshot.Method?)])
+  func onlyAPersonLetsASnapshotStopAServer(
+    survey: String?, replies: [String: Bool], method: Snapshot.Method?
+  ) throws {
     let site = try Self.site()
-    site.survey = survey
+    (site.survey, site.replies) = (survey, replies)
+    let result = try site.repair()
+    #expect(site.snapshots.first?.snapshot.method == method)
+    #expect(result.outcome == (method == nil ? .failed(.notApplied) : .repaired))
+  }
+
+  @Test(arguments: [("/var/lib/postgresql/data", [1]), ("/var/old/wal", [])])
+  func aServerIsCopiedWithoutAMountOnlyIfItsDataIsElsewhere(path: String, parts: [Int]) throws {
+    let site = try Self.site()
+    (site.waivesSnapshots, site.secondMount) = (true, "obstacle\tit is read-only")
+    site.survey = "pause\npath\t/var/lib/postgresql/data\npath\t\(path)"
     _ = try site.repair()
-    #expect(site.snapshots.map(\.snapshot.method) == [method])
-    #expect(site.output.contains("which \(method.rawValue)s it for up to about"))
+    #expect(site.snapshots.map(\.snapshot.parts.count) == parts)
+  }
+
+  @Test(arguments: [
+    ("12", true), ("empty", true), ("obstacle\tit is read-only", false), ("", false),
+  ])
+  func aMountThatIsNotKnownToBeRestorableStopsTheChange(answer: String, goesOn: Bool) throws {
+    let site = try Self.site()
+    site.secondMount = answer
+    #expect(try site.repair().outcome == (goesOn ? .repaired : .failed(.notApplied)))
   }
 
   @Test(arguments: [("/var/lib/postgresql/data/base", true), ("/srv/tablespace", false)])
   func allPathsOfAServerHaveToBeOnVolumes(path: String, isTaken: Bool) throws {
     let site = try Self.site()
-    site.survey = "path\t\(path)"
+    site.survey = "pause\npath\t\(path)"
     _ = try site.repair()
     #expect(site.snapshots.isEmpty != isTaken)
   }

@@ -59,6 +59,8 @@ final class FakeRepairSite: RepairSite, RepairUser {
   var survey: String? = "answered\npause\n"
   var rowCounts: (before: String?, after: String?) = (nil, nil)
   var databaseKilobytes: Int = 8000
+  /// What the check says about a second mount of the database, at `/var/old`; nil without one.
+  var secondMount: String?
   var snapshotFailure: String?
   var waivesSnapshots: Bool = false
   /// What an editor saves in the first file while the repair waits.
@@ -180,6 +182,10 @@ final class FakeRepairSite: RepairSite, RepairUser {
           type: "volume", name: "data", source: "", destination: "/var/lib/postgresql/data",
           isWritable: true)
       ]
+      if secondMount != nil {
+        diagnosis.containers[1].mounts.append(
+          .init(type: "volume", name: "old", source: "", destination: "/var/old", isWritable: true))
+      }
     }
     if isRedeployed { diagnosis.containers[0].created = engineTime }
     if let slowStart {
@@ -260,6 +266,10 @@ final class FakeRepairSite: RepairSite, RepairUser {
     return try? String(contentsOfFile: call[option + 1], encoding: .utf8)
   }
 
+  func check(_ snapshot: Snapshot) -> SnapshotCheck {
+    SnapshotCheck("1\t\(databaseKilobytes)\n2\t\(secondMount ?? "")")
+  }
+
   func take(_ snapshot: Snapshot) -> SnapshotStore.Result {
     snapshots.append((snapshot, texts.joined()))
     return .init(
@@ -267,7 +277,6 @@ final class FakeRepairSite: RepairSite, RepairUser {
   }
 
   func output(of call: [String], variables: [String: String], seconds: Double) -> String? {
-    if call.first == "run" { return "\(databaseKilobytes)\t/snapshot/0" }
     guard call.last?.contains("listed") == true else { return survey }
     return works ? rowCounts.after : rowCounts.before
   }

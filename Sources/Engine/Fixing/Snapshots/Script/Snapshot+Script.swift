@@ -5,14 +5,14 @@ import StackModel
 
 /// The script in a snapshot's folder, which takes the snapshot and restores it without logtriage.
 extension Snapshot {
-  /// This snapshot's values, followed by `snapshot.sh`.
+  /// This snapshot's values, followed by the functions that all scripts share.
   func script(engine: String, identity: String) -> String {
     let values: KeyValuePairs<String, [String]> = [
       "title": [title], "project": [project], "identity": [identity],
       "members": members.map(\.container), "services": members.compactMap(\.service).distinct(),
       "clients": clients,
       "method": [method.rawValue], "is_server": isServer ? ["yes"] : [],
-      "ready": [readyScript ?? ""],
+      "ready": [readyScript ?? ""], "flush_script": [flushScript ?? ""],
       "helper_images": helperImages, "saved_options": savedOptions, "saved_labels": [savedLabels],
       "project_options": files.isEmpty ? [] : invocation?.options(isAbsolute: true) ?? [],
     ]
@@ -21,7 +21,7 @@ extension Snapshot {
     }
     let partRows = parts.enumerated().map { index, part in
       [String(index + 1), part.kind.rawValue, part.source, part.subpath]
-        + [part.container, part.destination]
+        + [part.container, part.destination, part.innerPath, part.database == nil ? "" : "sqlite"]
     }
     let memberRows = members.distinct(by: \.service).compactMap { member in
       member.service.map { service in [member.container, service] }
@@ -33,12 +33,12 @@ extension Snapshot {
       # If it was interrupted, run it again. Written by logtriage.
       engine() { command \(Self.quoted(engine)) "$@"; }
       \(assignments.joined(separator: "\n"))
-      # NUMBER KIND SOURCE SUBPATH CONTAINER DESTINATION
+      # NUMBER KIND SOURCE SUBPATH CONTAINER DESTINATION INNER-PATH IS-SQLITE
       \(Self.loop("each_part", partRows))
       \(Self.loop("each_member", memberRows))
       \(Self.loop("each_file", files.enumerated().map { index, path in [String(index + 1), path] }))
 
-      \(String(decoding: PackageResources.snapshot_sh, as: UTF8.self))
+      \(SnapshotScript.functions)
       """
   }
 
