@@ -47,7 +47,7 @@ struct OutsideStores {
         let isStore = connection.product.map(DataStore.holdsData) ?? connection.isToDatabase
         let isInside =
           connection.endpoint.isLoopback
-          ? client.networkMode?.value != "host" || stack.hasServerOnHost(connection.product)
+          ? client.networkMode?.value != .host || stack.hasServerOnHost(connection.product)
           : client.linkTarget(of: host) != nil
             || stack.project.services.contains { $0.answers(to: host) }
         return isStore && !isInside && !host.isEmpty && !host.hasPrefix("/")
@@ -62,7 +62,7 @@ extension Stack {
   fileprivate func hasServerOnHost(_ product: Product?) -> Bool {
     services.contains { service in
       service.product != nil && service.product?.kind == product?.kind
-        && (service.networkMode?.value == "host" || !service.ports.isEmpty)
+        && (service.networkMode?.value == .host || !service.ports.isEmpty)
     }
   }
 }

@@ -1,7 +1,7 @@
 # What a restore needs. The same checks run when a snapshot is planned, when it is taken, and before it is restored.
 
 # Prints the files of a part with their inodes, sizes and times of change, and then `end`.
-list_part() { in_helper 'ls -lnARqci --full-time "$1" 2> /dev/null; echo end' "$(path_of "$@")" | grep -v '^total '; }
+list_part() { in_helper 'ls -lnARci --full-time "$1" 2> /dev/null; echo end' "$(path_of "$@")" | grep -v '^total '; }
 is_whole() { [ "$(tail -n 1 "$1")" = end ]; }
 
 # Prints a mount point of the host inside a part. The helper sees those that the containers see.

@@ -43,7 +43,7 @@ start_helper() {
 # Prefers an image with GNU tar, the only common program that lists extended attributes.
 choose_helper() {
   for candidate in $helper_images $(for name in $members; do inspect "$name" '{{.Image}}'; done); do
-    start_helper "$candidate" && tools=$(in_helper 'command -v rm && command -v df && du -sb /scratch && ls --full-time /scratch &&
+    start_helper "$candidate" && tools=$(in_helper 'command -v rm && command -v df && du -sb /scratch && ls -lnARci --full-time /scratch &&
       if tar --xattrs -cf /dev/null /scratch; then echo attributes; fi' 2> /dev/null) || continue
     case $tools in *attributes) helper_image=$candidate sees_attributes=yes; return ;; esac
     helper_image=${helper_image:-$candidate}
