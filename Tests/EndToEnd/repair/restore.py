@@ -34,6 +34,9 @@ from harness import (
 MARIADB = "logtriage-lab/mariadb:10"
 MONGO = "logtriage-lab/mongo:1"
 FIX = "$LT fix --apply --yes --patch ../fix.diff"
+TERMINAL = shlex.join([sys.executable, "-c", "import pty, sys; pty.spawn(sys.argv[1:])"])
+# A person agrees to the change, and to the stop for its snapshot.
+AGREED = f"printf 'y\\ny\\n' | TERM=dumb {TERMINAL} $LT fix --apply --patch ../fix.diff"
 APP = f"""volumes: {{data: null, wal: null}}
 services:
   api:
@@ -106,7 +109,7 @@ class Stack:
 
     @property
     def script(self) -> pathlib.Path:
-        return pathlib.Path(re.findall(r"To restore \w+ from its backup: sh (.*)", self.said)[0])
+        return pathlib.Path(re.findall(r"To restore \w+ from its backup: sh (\S+)", self.said)[0])
 
     def restore(self, status: int = 0) -> str:
         return self.project.run(f"sh {self.script}", status=status)
@@ -148,7 +151,7 @@ def broken(name: str, server: Server | None, content: str = "", app: str = APP) 
 
 ORDERS = "create table orders as select g id, md5(g::text) item from generate_series(1, 20000) g;"
 SUM = "select count(*), md5(string_agg(item, '' order by id)) from orders;"
-UNPACKING = "cp\\ --archive*"
+UNPACKING = "cp\\ --archive*:/snapshot*"
 
 
 def postgres() -> None:
@@ -171,10 +174,11 @@ def postgres() -> None:
 
 
 def unlogged_table() -> None:
-    """Recovery would empty the table, so the server is stopped."""
+    """Recovery would empty the table, so the server is stopped, and only if a person agrees."""
     with broken("unlogged", POSTGRES, ORDERS.replace("create", "create unlogged")) as stack:
         saved = stack.ask(SUM)
-        stack.fix("stops it for up to")
+        stack.refuses("unlogged tables")
+        stack.fix("stops it for up to", command=AGREED)
         stack.ask("drop table orders;")
         stack.restore()
         assert stack.ask(SUM) == saved
@@ -236,7 +240,7 @@ def other_image() -> None:
 def replicas() -> None:
     with broken("replicas", POSTGRES, "select pg_create_physical_replication_slot('standby');") as stack:
         stack.refuses("it has replicas")
-        stack.fix("REPAIRED", command=f"{FIX} --no-backup")
+        stack.fix("REPAIRED", "There is no snapshot of db", command=f"{FIX} --no-backup")
         assert "To restore" not in stack.said
 
 
@@ -254,12 +258,14 @@ def mariadb() -> None:
 
 
 def redis() -> None:
-    """Keys that were only in memory are in the snapshot; a server that saves nothing is not stopped."""
+    """Keys that were only in memory are in the snapshot; a server that would not load them again gets none."""
     with broken("redis", REDIS, "set cart 41\nrpush jobs a b c") as stack:
         stack.ask('config set save ""')
         stack.refuses("only in memory")
-        stack.ask('config set save "3600 1"\nset cart 42')
-        stack.fix("stops it")
+        stack.ask("config set appendonly yes")
+        stack.refuses("starts with appendonly no")
+        stack.ask('config set appendonly no\nconfig set save "3600 1"\nset cart 42')
+        stack.fix("pauses it")
         stack.ask("flushall\nset later 1")
         stack.restore()
         assert stack.ask("get cart\nlrange jobs 0 -1\ndbsize").split() == ["42", "a", "b", "c", "2"]
@@ -283,18 +289,26 @@ while True:
 """
 
 
+def redis_without_shell() -> Server:
+    """It cannot be asked whether a pause is enough, so it is stopped."""
+    image = f"logtriage-kept:logtriage{os.getpid()}-shell-bare"
+    lines = f"FROM {BASE}\nRUN rm /bin/sh\nENV REDIS_DOWNLOAD_SHA=1\nWORKDIR /data"
+    assert not shell(f"DOCKER_BUILDKIT=0 docker build -q -t {image} -", input=lines).returncode
+    return Server(f'image: "{image}", command: redis-server --appendonly yes, volumes: ["data:/data"]', "redis-cli -e", "ping")
+
+
 def clients() -> None:
     """Of the clients that the stop ends, a server is started again and a possible job is not; errors meanwhile are no fault."""
     start = f"image: {BASE}, init: true, depends_on: [db], environment: {{CODE: {json.dumps(CLIENT)}}}"
     command = "command: [python3, -uc, \"import os; exec(os.environ['CODE'])\""
     app = APP + "".join(f"  {name}: {{{start}, {command}, {name}]}}\n" for name in ["web", "worker"])
-    with broken("clients", REDIS, "set cart 41", app) as stack:
+    with broken("clients", redis_without_shell(), "set cart 41", app) as stack:
         until(lambda: stack.project.run("docker compose logs").count("connected") == 2, "the clients do not connect")
-        stack.fix("docker start", "REPAIRED")
+        stack.fix("docker start", "REPAIRED", command=AGREED)
         assert "web" in stack.project.run("docker compose ps --services").split()
-    with broken("job", REDIS, "set cart 41", APP + f"  import: {{{start}, {command}, import]}}\n") as stack:
+    with broken("job", redis_without_shell(), "set cart 41", APP + f"  import: {{{start}, {command}, import]}}\n") as stack:
         until(lambda: "connected" in stack.project.run("docker compose logs"), "the job does not connect")
-        stack.fix("exited while db was stopped", command=f"{FIX} || true")
+        stack.fix("exited while db was stopped", command=AGREED.replace("y\\n'", "y\\nn\\n'") + " || true")
         assert "import" not in stack.project.run("docker compose ps --services").split()
 
 
@@ -315,7 +329,7 @@ def mongodb() -> None:
     with broken("mongo", MONGODB, "shop.orders.insert_many({'n': n / 7} for n in range(5000))") as stack:
         digest = "print(shop.command('dbHash')['collections'])"
         saved = stack.ask(digest)
-        stack.fix("stops it")
+        stack.fix("pauses it")
         stack.ask("shop.orders.delete_many({'n': {'$gt': 3}}); shop.later.insert_one({})")
         stack.restore()
         assert "orders" in saved and stack.ask(digest) == saved
@@ -340,14 +354,9 @@ def sqlite() -> None:
 
 def no_shell() -> None:
     """A server whose image has no shell is restored with another image of the project."""
-    with tempfile.TemporaryDirectory() as folder:
-        image = f"logtriage-kept:logtriage{os.getpid()}-shell-bare"
-        lines = f"FROM {BASE}\nRUN rm /bin/sh\nENV REDIS_DOWNLOAD_SHA=1\nWORKDIR /data"
-        pathlib.Path(folder, "Dockerfile").write_text(lines)
-        assert not shell(f"DOCKER_BUILDKIT=0 docker build -q -t {image} .", cwd=folder).returncode
-    server = Server(f'image: "{image}", command: redis-server --appendonly yes, volumes: ["data:/data"]', "redis-cli -e", "ping")
-    with broken("shell", server, "set cart 41") as stack:
-        stack.fix("stops it")
+    with broken("shell", redis_without_shell(), "set cart 41") as stack:
+        stack.refuses("only stopped if you confirm")
+        stack.fix("stops it", "A stop loses", command=AGREED)
         stack.ask("flushall", timeout=30)
         stack.restore()
         assert stack.ask("get cart", timeout=30) == "41"
