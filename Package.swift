@@ -103,7 +103,7 @@ let package = Package(
     module("Core/Platform", ["CLibrary"]),
     module("Core/JSON", ["Basics"]),
     module("Core/YAML", ["Basics", "JSON"]),
-    module("Core/Redaction", ["Basics", "Essentials"]),
+    module("Core/Redaction", ["Basics", "BuiltInPatterns", "Essentials"]),
     module("Core/Findings", ["Basics", "Redaction"]),
     // `Patterns/` becomes a part of the program: the plugin has the build write it as a source. A
     // build that is planned already takes a changed plugin only when this file changes, too.

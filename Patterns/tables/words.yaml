@@ -24,6 +24,37 @@
   words: ["Already exists", Download, Extracting, "Pull complete", "Pulling fs layer",
     "Verifying Checksum", Waiting]
 
+# LabelledNumbers; a blank in a label stands for any way of joining words, also `taxId`
+- name: labels/personal
+  words: [ssn, social security, social insurance, national insurance, nino, national id, tax id,
+    taxpayer id, tax number, steuer id, steuernummer, cpf, bsn, pesel, personnummer, aadhaar,
+    passport, driver license, drivers license, driving licence, dob, date of birth, birth date,
+    birthday, geburtsdatum, iban, bank account, account number, routing number, card number,
+    credit card]
+- name: labels/one-time-codes
+  words: [otp, totp, hotp, one time code, one time password, verification code, confirmation code,
+    login code, reset code, recovery code, backup code, sms code, mfa code, 2fa code, two factor code]
+- name: labels/card-codes
+  words: [cvv, cvv2, cvc, cvc2, card security code]
+- name: labels/fillers
+  words: [number, nummer, num, "no", nr, code, value, is, was]
+
+# BankAccounts: a country, and the length of its IBANs
+- name: iban/lengths
+  words: [AD24, AE23, AL28, AT20, AZ28, BA20, BE16, BG22, BH22, BI27, BR29, BY28, CH21, CR22, CY28,
+    CZ24, DE22, DJ27, DK18, DO28, EE20, EG29, ES24, FI18, FK18, FO18, FR27, GB22, GE22, GI23, GL18,
+    GR27, GT28, HN28, HR21, HU28, IE22, IL23, IQ23, IS26, IT27, JO30, KW30, KZ20, LB28, LC32, LI21,
+    LT20, LU20, LV21, LY25, MC27, MD24, ME22, MK19, MN20, MR27, MT31, MU30, NI28, NL18, NO15, OM23,
+    PK24, PL28, PS29, PT25, QA29, RO24, RS22, RU33, SA24, SC31, SD18, SE24, SI19, SK24, SM27, SO23,
+    ST25, SV28, TL23, TN24, TR26, UA29, VA22, VG24, XK20, YE30]
+
+# EmailAddresses: the endings of units, hosts and files that are no mail domain, and accounts of programs
+- name: addresses/other-endings
+  words: [service, socket, timer, mount, target, slice, local, internal, latest, png, jpg, jpeg, gif,
+    svg, webp, avif, ico, js, mjs, css, woff, ttf]
+- name: addresses/program-users
+  words: [git, rabbit, root, postgres, rabbitmq]
+
 # ChatAnswer, ReplacedLines
 - name: answers/shell-languages
   words: [sh, bash, zsh, shell, console, shell-session, powershell, cmd, sql]

@@ -2,7 +2,8 @@ import Basics
 
 /// The secrets that the lines of a log label, since other lines may repeat them without a label.
 ///
-/// It is filled while a log is read, handed to a `Redactor` before anything is printed, and never stored.
+/// It is filled while a log is read, handed to a `Redactor` before anything is printed, and stored
+/// only as `PartSecrets`.
 package struct LoggedSecrets: Sendable {
   package struct Secret: Hashable, Sendable {
     let bytes: [UInt8]
@@ -35,7 +36,7 @@ package struct LoggedSecrets: Sendable {
     // These words are parts of too many others, and count only at the end of a name.
     let common: Set<String> = ["sess", "session", "seed", "encrypt"]
     let names = SecretNames.allWords.subtracting(["pw"])
-      .union([" pw", "_pw", "bindpw", "rootpw", "session", "session_id"])
+      .union([" pw", "_pw", "bindpw", "rootpw", "session", "session_id"] + LabelledNumbers.cues)
     let ofNames = names.sorted().flatMap { word in
       guard word.utf8.count <= 3 || common.contains(word) else { return [word] }
       return ["=", ":", " ", "\"", "'", "\\", ">", "]"].map { mark in word + mark }

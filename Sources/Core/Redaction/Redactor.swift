@@ -31,7 +31,11 @@ package struct Redactor: Sendable {
   package var naming: (@Sendable (_ secret: [UInt8], SecretKind, _ number: Int) -> String)?
   /// The secrets that files had earlier, and that a log may still hold.
   package var formerSecrets: HashedSecrets?
+  /// The secrets that the scans of merged parts have found.
+  package var secretsOfParts: PartSecretIndex?
   private var known = KnownSecrets()
+  /// The secrets that are searched for in all texts, in the order in which they were found.
+  private var searched: [LoggedSecrets.Secret] = []
   private var fragments = SecretFragments()
   private var sourceLines = KnownLines()
   /// How many secrets came from `LoggedSecrets`.
@@ -88,6 +92,9 @@ package struct Redactor: Sendable {
       $1
     }
   }
+
+  /// The hashes of the secrets that are searched for in all texts; nil without any.
+  package var partSecrets: PartSecrets? { PartSecrets(searched) }
 
   /// Remembers the secrets of a text, such as a compose file, to find them in other texts.
   package mutating func learn(_ text: String) { learn(Array(text.utf8)) }
@@ -215,8 +222,11 @@ package struct Redactor: Sendable {
   /// Whether the text has a secret, or a placeholder for one.
   package func holdsSecret(_ text: String) -> Bool { !hiddenRanges(in: Array(text.utf8)).isEmpty }
 
-  /// Whether the text repeats a secret that was recognised before; it is not scanned for new ones.
-  package func holdsKnownSecret(_ bytes: [UInt8]) -> Bool { !matches(in: bytes, []).isEmpty }
+  /// Whether the text has a known secret or an address to hide, which its shape cannot rule out.
+  package func holdsKnownSecret(_ bytes: [UInt8]) -> Bool {
+    !matches(in: bytes, []).isEmpty
+      || hidesAddresses && !PublicAddress.spans(in: bytes, outside: networks).isEmpty
+  }
 
   mutating func replacing(_ matches: [Match], in bytes: [UInt8]) -> [UInt8] {
     guard !matches.isEmpty else { return bytes }
@@ -254,7 +264,10 @@ package struct Redactor: Sendable {
     }
     let former = (formerSecrets?.ranges(in: bytes) ?? []).filter { isDistinct(bytes[$0]) }
       .map { SecretSpan(range: $0, kind: .secret) }
-    return Self.merged(Self.matches(of: found + former, in: bytes) + repeated)
+    let ofParts = (secretsOfParts?.matches(in: bytes) ?? []).filter { match in
+      isDistinct(match.secret)
+    }
+    return Self.merged(Self.matches(of: found + former, in: bytes) + repeated + ofParts)
   }
 
   /// The secrets of source code; a secret from another text counts only in strings and comments.
@@ -364,28 +377,45 @@ package struct Redactor: Sendable {
     kinds[key] = kind
     if kind == .privateKey { rememberLines(of: key) }
     guard !kind.isPersonal else { return }
-    if ![.privateKey, .cookie, .webhook, .card].contains(kind) {
+    // A date of birth is also the date of other things.
+    if kind == .personal, ReadableText.isDate(secret) { return }
+    if ![.privateKey, .cookie, .webhook, .card, .iban, .oneTimeCode, .personal].contains(kind) {
       fragments.add(key, keeping: names)
     }
-    if isDistinct(secret) { known.add(key) }
+    if isDistinct(secret) {
+      known.add(key)
+      noteSearched(key, kind)
+    }
     // Where a value without quotes ends is a guess; its first word may be all of the secret.
     let word = secret.prefix { !$0.isSpace }
     if word.count < secret.count, isDistinct(word), SecretValues.looksRandom(word),
       kind != .privateKey
     {
       known.add(Array(word), of: key)
+      noteSearched(Array(word), kind)
     }
+  }
+
+  private mutating func noteSearched(_ bytes: [UInt8], _ kind: SecretKind) {
+    guard searched.count < 2 * LoggedSecrets.capacity else { return }
+    searched.append(LoggedSecrets.Secret(bytes: bytes, kind: kind))
+  }
+
+  private func isDistinct(_ secret: ArraySlice<UInt8>) -> Bool {
+    Self.isSearchable(secret) && !names.contains(String(decoding: secret, as: UTF8.self))
   }
 
   /// Whether a secret is searched for in all texts: `Tr0ub4dor&3` and `m4rmot`, but not `hunter2`.
   ///
   /// Short and plain words would hide ordinary text.
-  private func isDistinct(_ secret: ArraySlice<UInt8>) -> Bool {
+  static func isSearchable(_ secret: ArraySlice<UInt8>) -> Bool {
     let hasInnerDigit = secret.trimming(while: \.isDigit).contains(where: \.isDigit)
     let minRandomBytes = hasInnerDigit && secret.allSatisfy(\.isAlphanumeric) ? 6 : 8
-    return
-      (secret.count >= 12 || secret.count >= minRandomBytes && SecretValues.looksRandom(secret))
-      && !names.contains(String(decoding: secret, as: UTF8.self))
+    let isGroupedNumber =
+      secret.count(where: \.isDigit) >= 9
+      && secret.allSatisfy { byte in byte.isDigit || byte.isOne(of: "- ") }
+    return secret.count >= 12 || isGroupedNumber
+      || secret.count >= minRandomBytes && SecretValues.looksRandom(secret)
   }
 
   /// Remembers each line of a private key, because a message may show a single one.

@@ -80,7 +80,7 @@ package struct LiveRecords {
     if let exit, !name.isEmpty { (viewed.isEvent, viewed.level) = (true, exit.level) }
     (viewed.time, viewed.isTimeInferred) = (record.time ?? known.time, record.time == nil)
     batch.append((known.time ?? .min, viewed))
-    batchBytes += MemoryLayout<ViewedRecord>.size + viewed.text.count
+    batchBytes += viewed.byteCount
   }
 
   /// Whether a line begins like `web-1  | `; a live reader would judge by the first line alone.

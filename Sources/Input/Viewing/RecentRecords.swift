@@ -19,11 +19,11 @@ package struct RecentRecords {
     var record = record
     keys.hide(in: &record)
     kept.append(record)
-    byteCount += Self.size(of: record)
+    byteCount += record.byteCount
     guard byteCount > 2 * Self.keptBytes else { return }
     var dropped = 0
     while byteCount > Self.keptBytes, dropped < kept.count - 1 {
-      byteCount -= Self.size(of: kept[dropped])
+      byteCount -= kept[dropped].byteCount
       dropped += 1
     }
     kept.removeFirst(dropped)
@@ -39,9 +39,5 @@ package struct RecentRecords {
       writer.write(record)
     }
     return writer.takeBytes().split(separator: 0x0A).map { String(decoding: $0, as: UTF8.self) }
-  }
-
-  private static func size(of record: ViewedRecord) -> Int {
-    MemoryLayout<ViewedRecord>.size + record.text.count
   }
 }

@@ -20,6 +20,9 @@ package struct RecordPrinter {
   let interpreter: TextInterpreter
   private(set) var keys = PrivateKeys()
   var skipped: SkippedRecords?
+  /// The records of a followed log that are not shown yet, and their size.
+  var held = HeldBack<ViewedRecord>()
+  var heldBytes = 0
   private var lastKind: UInt64?
   private var repeats: (count: Int, last: ViewedRecord)?
 
@@ -37,10 +40,20 @@ package struct RecordPrinter {
   }
 
   mutating func choose(_ record: ViewedRecord, _ deliver: Delivery) {
-    guard writer.form == .raw || !record.isBlank else { return }
     var record = record
-    if redaction != nil { keys.hide(in: &record) }
+    learn(from: &record)
+    chooseLearned(record, deliver)
+  }
+
+  /// Learns the secrets that a record labels, and hides it if it is a row of a private key.
+  mutating func learn(from record: inout ViewedRecord) {
+    guard redaction != nil, !record.isBlank else { return }
+    keys.hide(in: &record)
     record.withText { text in redaction?.learn(from: text) }
+  }
+
+  mutating func chooseLearned(_ record: ViewedRecord, _ deliver: Delivery) {
+    guard writer.form == .raw || !record.isBlank else { return }
     if filter.includes(record.time) { judge(record, deliver) }
   }
 

@@ -32,6 +32,9 @@ package struct ViewedRecord {
   /// Whether it has nothing but blanks.
   var isBlank: Bool { withText(\.isBlank) }
 
+  /// The memory that it takes.
+  var byteCount: Int { MemoryLayout<Self>.size + text.count }
+
   /// Its level; whatever `--errors` shows is an error.
   package var gravity: Level? { event?.isError == true ? .error : level }
 

@@ -18,6 +18,8 @@ package struct EvidenceTree: Sendable {
     package var unpackedFloor = 16 << 20
     /// Where a packed archive with many large members is unpacked.
     package var temporaryFolder = "/tmp"
+    /// Whether a named pipe is read to its end and kept, so that it can be opened again.
+    package var keepsPipes = false
 
     package init() {}
 
@@ -114,10 +116,15 @@ package struct EvidenceTree: Sendable {
     if status.kind == .file {
       addFile(.file(path), size: status.size, relative, isNamed: isNamed)
     } else if isNamed, status.kind == .pipe || status.kind == .socket {
-      do {
+      do throws(LogStreamError) {
         // Opened once and left open: its writer would end if the last reader closed it.
-        let pipe = PipeSource(try FileDescriptor(reading: path))
-        entries.append(EvidenceEntry(path: relative, pipe: pipe))
+        var entry =
+          try limits.keepsPipes
+          ? EvidenceEntry(rereading: path, folder: limits.temporaryFolder)
+          : EvidenceEntry(
+            path: path, pipe: PipeSource(readingSource(FileDescriptor(reading: path))))
+        entry.path = relative
+        entries.append(entry)
       } catch {
         skip(relative, error.reason)
       }

@@ -136,9 +136,29 @@ def follow() -> None:
             shown.expect(r"ERROR before\n.* api +\| ERROR after$")
 
 
+def late_label() -> None:
+    """Whatever follows a log hides a password that the next line labels."""
+    commands = (
+        'tail -f live.log | "$LOGTRIAGE" --no-project',
+        'tail -f live.log | "$LOGTRIAGE" view',
+        '"$LOGTRIAGE" view -f live.log',
+    )
+    for command in commands:
+        with window() as shown:
+            shown.log("listening on :80", "ERROR open /etc/shop: permission denied")
+            shown.type(command)
+            shown.expect("permission denied")
+            shown.log("FATAL dial tcp 10.0.0.9:5432: connection refused for Zq7xK2mW9pLt")
+            time.sleep(0.5)
+            shown.log("INFO password=Zq7xK2mW9pLt")
+            until(lambda: "<password" in shown.history(), shown.history)
+            assert "Zq7x" not in shown.history(), shown.history()
+
+
 if __name__ == "__main__":
     for name in "PAGER", "LESS", "TMUX":
         os.environ.pop(name, None)
     os.environ.update(LOGTRIAGE=os.path.abspath(sys.argv[1]))
     cases = {"pipe": pipe, "ended-pipe": ended_pipe, "pipe-into-pipe": pipe_into_pipe, "pager": pager, "follow": follow}
+    cases["late-label"] = late_label
     sys.exit(run_cases(cases, sys.argv[2:]))

@@ -1,5 +1,5 @@
 /// The type of a secret; the raw value is used in the pseudonym (`<password-1>`).
-package enum SecretKind: String, Sendable {
+package enum SecretKind: String, Codable, Sendable {
   case password
   case token
   case secret
@@ -20,11 +20,15 @@ package enum SecretKind: String, Sendable {
   case gitlabToken = "gitlab-token"
   case slackToken = "slack-token"
   case card
+  case iban
+  case oneTimeCode = "one-time-code"
+  /// A number that a label marks as somebody's own, such as that of a passport.
+  case personal
   case email
   case user
   case address
   case phone
 
-  /// Whether it identifies somebody, and opens nothing.
+  /// Whether it identifies somebody, opens nothing, and is recognised wherever it stands.
   var isPersonal: Bool { self == .email || self == .user || self == .address || self == .phone }
 }

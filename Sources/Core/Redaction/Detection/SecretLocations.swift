@@ -1,6 +1,6 @@
 import Basics
 
-/// Secrets recognised by their position: in URLs, addresses, paths and PEM blocks.
+/// Secrets recognised by their position: in URLs, logins, paths and PEM blocks.
 extension SecretScanner {
   /// The password of a URL whose `://` is at `colon`: `amqp://guest:gu3st@rabbitmq:5672/`.
   func userInfo(at colon: Int) -> SecretSpan? {
@@ -115,25 +115,6 @@ extension SecretScanner {
     return span(password, .password)
   }
 
-  /// The e-mail address around an `@`: `user jane.doe@example.com signed in`.
-  ///
-  /// Node names, package versions and `git@github.com` are none.
-  func address(at sign: Int) -> SecretSpan? {
-    let start = bytes.run(before: sign, limit: 64) { $0.isTokenByte || $0.isOne(of: ".+%") }
-    guard start < sign, bytes[start].isAlphanumeric,
-      !bytes.has("//", at: start - 2),
-      !bytes.has(":", at: start - 1) || start < 2 || bytes[start - 2] != UInt8(ascii: "/")
-    else { return nil }
-    let end = bytes.run(from: sign + 1, limit: 253) { $0.isAlphanumeric || $0.isOne(of: ".-") }
-    let labels = bytes[(sign + 1)..<end].split(separator: UInt8(ascii: "."))
-    guard labels.count >= 2, let last = labels.last, let first = labels.first, last.count >= 2,
-      last.allSatisfy(\.isLetter), first.contains(where: \.isLetter),
-      !Self.unitSuffixes.contains(String(decoding: last, as: UTF8.self)),
-      !Self.programUsers.contains(String(decoding: bytes[start..<sign], as: UTF8.self))
-    else { return nil }
-    return SecretSpan(range: start..<last.endIndex, kind: .email)
-  }
-
   /// The user's name in `/home/name`, `/Users/name` and `C:\Users\name`.
   func home(at slash: Int) -> SecretSpan? {
     guard !bytes.at(slash - 1).isNameByte, bytes.at(slash + 1).isOne(of: "hU\\") else { return nil }
@@ -164,14 +145,6 @@ extension SecretScanner {
     let end = bytes.run(from: tail, limit: 5) { $0 == UInt8(ascii: "-") }
     return SecretSpan(range: dash..<end, kind: .privateKey)
   }
-
-  /// Suffixes of unit and host names that are no mail domain: `rabbit@rabbitmq.internal`.
-  private static let unitSuffixes: Set<String> = [
-    "service", "socket", "timer", "mount", "target", "slice", "local", "internal", "latest",
-  ]
-
-  /// Accounts of programs, before an `@` that names a host: `git@github.com:acme/app.git`.
-  private static let programUsers: Set<String> = ["git", "rabbit", "root", "postgres", "rabbitmq"]
 
   /// Home folders of common images, which identify no person: `WORKDIR /home/node/app`.
   private static let imageUsers: Set<String> = [

@@ -31,7 +31,7 @@ struct SecretScanner {
     DecodedView(unambiguousEscapesOf: secret)?.bytes
   }
 
-  /// All spans that a rule finds, in the order of their markers; they may overlap.
+  /// All spans that a rule finds; they may overlap.
   private func scan() -> [SecretSpan] {
     if let span = keyMaterialLine() { return [span] }
     var spans: [SecretSpan] = []
@@ -64,7 +64,7 @@ struct SecretScanner {
       index = ahead.reduce(index) { $1.lowerBound < $0 ? max($0, $1.upperBound) : $0 }
       ahead.removeAll { $0.upperBound <= index }
     }
-    return spans
+    return spans + LabelledNumbers.spans(in: bytes)
   }
 
   /// The secrets that show once the escapes of a line are decoded, such as `\n` before a name.
@@ -101,7 +101,8 @@ struct SecretScanner {
     case UInt8(ascii: "("):
       return PhoneNumbers.span(in: bytes, at: index).map { [$0] } ?? loginArguments(at: index)
     case UInt8(ascii: "+"): span = PhoneNumbers.span(in: bytes, at: index)
-    case UInt8(ascii: "@"): span = dataSource(at: index) ?? address(at: index)
+    case UInt8(ascii: "@"):
+      span = dataSource(at: index) ?? EmailAddresses.span(in: bytes, around: index)
     case UInt8(ascii: "/"), UInt8(ascii: "\\"): span = home(at: index) ?? secretPath(at: index)
     case UInt8(ascii: "-"): span = pem(at: index) ?? flag(at: index)
     case UInt8(ascii: "$"), UInt8(ascii: "{"): span = PasswordHashes.span(in: bytes, at: index)
@@ -130,6 +131,7 @@ struct SecretScanner {
   private func secrets(atWord index: Int) -> [SecretSpan]? {
     let isListed = Self.listedWords.mayBegin(at: index, of: bytes)
     if isListed, let span = PasswordHashes.span(in: bytes, at: index) { return [span] }
+    if let span = BankAccounts.span(in: bytes, at: index) { return [span] }
     if let span = SecretTokens.span(in: bytes, at: index) { return [span] }
     if bytes.has("auth", at: index), case let spans = authCommand(at: index), !spans.isEmpty {
       return spans

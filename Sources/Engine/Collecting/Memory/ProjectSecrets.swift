@@ -38,7 +38,7 @@ struct ProjectSecrets {
         line.ranges(of: Array(word.utf8))
       }
     }
-    let known = credentials(in: text, of: path)
+    let known = hiddenRanges(in: bytes, of: path)
     // In a URL, the host follows the password without a separator of words.
     let loginEnds = known.map(\.upperBound).filter { end in bytes[end...].first == UInt8(ascii: "@")
     }
@@ -48,18 +48,12 @@ struct ProjectSecrets {
     return SealedText(sealing: known + suspected, of: bytes, key: key)
   }
 
-  /// What the redactor hides, apart from e-mail addresses and other names, which open nothing.
-  private func credentials(in text: String, of path: String) -> [Range<Int>] {
-    let bytes = Array(text.utf8)
+  /// What the redactor hides, personal data too.
+  private func hiddenRanges(in bytes: [UInt8], of path: String) -> [Range<Int>] {
     let syntax = FileSyntax(file: path, bytes)
-    var ranges = redactor.hiddenRanges(in: bytes, as: syntax)
-    if syntax != nil, !SourcePolicy.isCode(path) { ranges += redactor.hiddenRanges(in: bytes) }
-    let (named, alone) = (redactor.credentials(in: text), Redactor())
-    return ranges.filter { range in
-      let part = String(decoding: bytes[range], as: UTF8.self)
-      return named.contains(part) || !alone.holdsSecret(part)
-        || !alone.credentials(in: part).isEmpty
-    }
+    let ranges = redactor.hiddenRanges(in: bytes, as: syntax)
+    return syntax != nil && !SourcePolicy.isCode(path)
+      ? ranges + redactor.hiddenRanges(in: bytes) : ranges
   }
 
   /// The words of a line that may be secrets, although no name or format says so.

@@ -9,7 +9,7 @@ package import Rules
 import Synchronization
 import Viewing
 
-/// The terminal behind a followed pipe: the lines as they come, above a verdict that stays in place.
+/// The terminal behind a followed pipe: the lines a moment after they come, above a verdict that stays in place.
 ///
 /// The cursor rests at the start of the verdict. New lines erase from there to the end of the screen
 /// and draw the verdict again below them. So the scrollback has only lines, no setting of the terminal
@@ -90,10 +90,11 @@ package final class PipeScreen: Sendable {
         state.live.read(ByteText(piece), of: "-", service: "stdin")
       }
       guard state.live.isFull else { continue }
-      for record in state.live.takeBatch() { state.printer.take(record) }
+      state.printer.follow(state.live.takeBatch(), at: .now)
     }
     if isEnd { state.live.end("-") }
-    for record in state.live.takeBatch() { state.printer.take(record) }
+    state.printer.follow(state.live.takeBatch(), at: .now)
+    if isEnd { state.printer.endFollowing() }
     return lines + state.printer.takeBytes()
   }
 

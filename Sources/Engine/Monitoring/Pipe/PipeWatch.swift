@@ -9,6 +9,7 @@ package import Live
 import Platform
 import ReportModel
 import Synchronization
+import Viewing
 import WeaviateTriage
 
 /// Answers while a pipe stays open, on a thread beside the pipe's analysis.
@@ -67,7 +68,8 @@ package final class PipeWatch: Sendable {
     var (gate, restarts) = (AnswerGate(), Restarts())
     var project = ProjectAnswers()
     var lines: LineAnswer?
-    var (pace, hasNewLines) = (DiagnosisPace(), false)
+    var held = HeldBack<LineAnswer>()
+    var (pace, hasNewLines, hasDiagnosis) = (DiagnosisPace(), false, false)
     var due = ContinuousClock.now + Self.pause
     while !isStopped.load(ordering: .relaxed) {
       Poller.sleep(seconds: 0.1)
@@ -78,8 +80,9 @@ package final class PipeWatch: Sendable {
           bytes[offset...].prefix(1 << 16).withUnsafeBytes { logs.takeCombined($0) }
         }
         logs.flushIdle()
+        let labelsDue = logs.labelsDue(at: now)
         // The exits before the first diagnosis are history, and the engine knows stops from crashes.
-        for exit in logs.takeEnds() where lines != nil && history == nil {
+        for exit in logs.takeEnds() where hasDiagnosis && history == nil {
           restarts.add(exit: exit.status, of: exit.service, at: now)
         }
         // At most a quarter of the time goes to reading, so that a fast log is not slowed.
@@ -88,15 +91,21 @@ package final class PipeWatch: Sendable {
         pace.take(logs.news.check(at: now))
         if gate.isWaiting { pace.confirm() }
         if hasNewLines, pace.isDue(at: now) {
-          diagnose(&logs, replacing: &lines, &pace)
+          if let answer = diagnose(&logs, &pace) {
+            held.add(answer, until: labelsDue)
+            hasDiagnosis = true
+          }
           hasNewLines = false
         }
+        // An answer quotes lines, and waits as they do; all lines up to `now` have been read.
+        while let answer = held.next(at: now) { lines = answer }
         due = .now + rest
       }
       guard let lines else { continue }
       if let stop = history?.lastStop { restarts.add(stop: stop) }
       let analysis = history.flatMap { project.answer(beside: lines, $0, analyze: analyzeProject) }
       var reading = analysis ?? lines.reading
+      reading.outcome.secrets += logs.secrets
       if history != nil, analysis == nil {
         reading.outcome.report.assessment.leaveOutagesUncounted()
       }
@@ -106,15 +115,14 @@ package final class PipeWatch: Sendable {
     }
   }
 
-  private func diagnose(
-    _ logs: inout LiveLogs, replacing lines: inout LineAnswer?, _ pace: inout DiagnosisPace
-  ) {
+  private func diagnose(_ logs: inout LiveLogs, _ pace: inout DiagnosisPace) -> LineAnswer? {
     let start = Threads.processorTime
-    lines = answer(of: logs)
-    guard let verdict = lines?.reading.outcome.report.assessment.verdict else { return }
+    guard let lines = answer(of: logs) else { return nil }
+    let verdict = lines.reading.outcome.report.assessment.verdict
     if pace.takeDiagnosis(verdict, cost: Threads.processorTime - start, at: .now) {
       logs.news.forgetRates()
     }
+    return lines
   }
 
   private func answer(of logs: LiveLogs) -> LineAnswer? {

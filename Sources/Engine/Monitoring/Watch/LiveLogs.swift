@@ -11,7 +11,7 @@ import Viewing
 
 /// Feeds the logs of followed containers into the analysis.
 struct LiveLogs {
-  private let index: RuleIndex
+  let index: RuleIndex
   private var part: LogPart
   private var images: [(service: String, image: String)] = []
   private var readers: [String: LogReader] = [:]
@@ -21,7 +21,7 @@ struct LiveLogs {
   private var services: [String: String] = [:]
   /// The containers that were removed last, the oldest first.
   private var removed: [String] = []
-  private var recent: [String: RecentRecords] = [:]
+  private(set) var recent: [String: RecentRecords] = [:]
   /// What was read so far, by service.
   private var sizes: [String: (bytes: Int, records: Int)] = [:]
   private(set) var backlogs: [String: Backlog] = [:]
@@ -40,6 +40,9 @@ struct LiveLogs {
   var news = LineNews()
   /// How many of the secrets in the logs `teach` has passed on.
   private var taughtSecrets = 0
+  /// How long the records since the last `labelsDue` have to wait for a label.
+  private var labelWait = Duration.zero
+  private var lastLabelsDue = ContinuousClock.now
   /// The exits that compose reported since the last `takeEnds()`.
   private(set) var ends: [(service: String, status: Int)] = []
   /// The last line of a combined stream that each service has written, or that reports its exit.
@@ -75,6 +78,17 @@ struct LiveLogs {
   mutating func teach(_ redactor: inout Redactor?) {
     redactor?.learn(logged: Array(part.secrets.all[taughtSecrets...]))
     taughtSecrets = part.secrets.all.count
+  }
+
+  /// The secrets that lines have labelled.
+  var secrets: [LoggedSecrets.Secret] { part.secrets.all }
+
+  /// When the lines so far may be shown: the next ones had time to call a word of them a secret.
+  @discardableResult
+  mutating func labelsDue(at now: ContinuousClock.Instant) -> ContinuousClock.Instant {
+    let wait = exchange(&labelWait, with: .zero)
+    if wait > .zero { lastLabelsDue = max(lastLabelsDue, now + wait) }
+    return lastLabelsDue
   }
 
   /// The services that have written a line.
@@ -121,11 +135,6 @@ struct LiveLogs {
     recent.sorted { $0.key < $1.key }.flatMap(\.value.records).sorted {
       $0.time ?? 0 < $1.time ?? 0
     }
-  }
-
-  /// The last lines of a service, the oldest first.
-  func lastLines(of service: String, _ redactor: inout Redactor?) -> [String] {
-    recent[service]?.lines(index, &redactor) ?? []
   }
 
   /// Forgets the symptoms of a service, apart from the logs to which some containers have written.
@@ -223,8 +232,11 @@ struct LiveLogs {
     records += 1
     if backlogs[service] == nil { backlogs[service] = Backlog(startOfWatch: began) }
     backlogs[service]?.add(record)
-    recent[service, default: RecentRecords()].add(
-      ViewedRecord(record, service: service, replica: log))
+    let viewed = ViewedRecord(record, service: service, replica: log)
+    recent[service, default: RecentRecords()].add(viewed)
+    if labelWait < LabelWait.long {
+      labelWait = LabelWait.isLong(for: viewed.text) ? LabelWait.long : LabelWait.short
+    }
     let isNotable = part.take(record, path: "logs/\(service).log", container: log) { event in
       news.take(event, in: log)
     }

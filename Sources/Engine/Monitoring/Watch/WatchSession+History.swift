@@ -43,6 +43,7 @@ extension WatchSession {
       return
     }
     outcome.report.assessment.recovered = []
+    outcome.secrets = logs.secrets
     var reading = BundleReading(intake: EvidenceIntake(paths: []), outcome: outcome)
     let variables = stack.inspections.map { container in
       container.environment.joined(separator: "\n")

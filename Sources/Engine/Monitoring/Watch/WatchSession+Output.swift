@@ -9,6 +9,7 @@ import Live
 import Redaction
 import Rendering
 package import ReportModel
+import Viewing
 
 /// Output of a watch: findings, the diagnosis, the current state and the report.
 extension WatchSession {
@@ -65,8 +66,8 @@ extension WatchSession {
   // MARK: Diagnosis
 
   /// Reports the services that recovered since the last diagnosis.
-  func reportRecoveries(_ diagnosis: PresentDiagnosis) {
-    let before = present?.assessment.services ?? []
+  func reportRecoveries(_ diagnosis: PresentDiagnosis, after last: PresentDiagnosis?) {
+    let before = last?.assessment.services ?? []
     let troubled = Set(before.filter { $0.state.isTrouble && $0.state != .stopped }.map(\.name))
     for service in diagnosis.assessment.services
     where troubled.contains(service.name) && [.healthy, .recovered].contains(service.state) {
@@ -161,7 +162,9 @@ extension WatchSession {
     snapshot.diagnosis = shown
     snapshot.history = history
     snapshot.findings = newest
-    display.show(snapshot) { self.logs.lastLines(of: $0, &self.redactor) }
+    display.show(snapshot) { service in
+      self.settledRecords[service]?.lines(self.logs.index, &self.redactor) ?? []
+    }
   }
 
   private var services: [WatchSnapshot.Service] {

@@ -10,9 +10,10 @@ package import Redaction
 package import Rendering
 import ReportModel
 import Rules
+import Viewing
 import WeaviateTriage
 
-/// One watch: it follows containers, reports findings within a second and updates the diagnosis.
+/// One watch: it follows containers, reports findings as they come and updates the diagnosis.
 ///
 /// Input from the engine is in `WatchSession+Engine`, output in `WatchSession+Output`.
 package final class WatchSession {
@@ -64,6 +65,12 @@ package final class WatchSession {
   var worst: WatchDiagnosis?
   package var history: [WatchEpisode] = []
   var traffic = (records: 0, at: ContinuousClock.now, rate: 0)
+  /// What quotes lines and is not shown yet, since the next lines may label a secret in them.
+  private var held = HeldBack<(WatchSession) -> Void>()
+  /// The last records of each service that a full screen may show.
+  private(set) var settledRecords: [String: RecentRecords] = [:]
+  /// Whether a diagnosis that was shown has a cause of the confidence at which the watch ends.
+  private var isConfident = false
   /// The error that kept the watch from completing.
   package var problem: String?
 
@@ -73,6 +80,7 @@ package final class WatchSession {
 
   private let began = ContinuousClock.now
   private var lastFindingsCheck = ContinuousClock.now
+  private var lastSettling = ContinuousClock.now
   private var concluded = ContinuousClock.now
   /// The record count at the last diagnosis: requests may fail without any error line.
   private var concludedRecords = 0
@@ -82,7 +90,7 @@ package final class WatchSession {
   private var pace = DiagnosisPace()
   private var inputEnded = false
 
-  /// The minimum interval between checks for findings, which are reported within a second.
+  /// The minimum interval between checks for findings.
   private static let findingsEvery = Duration.milliseconds(200)
   private static let diagnosisEvery = Duration.seconds(2)
   /// The interval between diagnoses during a fault, whose state may change with time alone.
@@ -151,8 +159,7 @@ package final class WatchSession {
       return true
     }
     if let until = options.until, Timestamp.systemTime >= until { return true }
-    guard let wanted = options.exitConfidence else { return false }
-    return present?.assessment.causes.contains { $0.confidence >= wanted } == true
+    return isConfident
   }
 
   private func readInput() {
@@ -167,14 +174,19 @@ package final class WatchSession {
   private func update() {
     let now = ContinuousClock.now
     readEngine(now)
-    logs.teach(&redactor)
+    logs.labelsDue(at: now)
+    showHeld(dueAt: now)
     pace.take(logs.news.check(at: now))
     notifications?.poll(now)
     if logs.notableRecords != reportedErrors, now - lastFindingsCheck >= Self.findingsEvery {
       reportedErrors = logs.notableRecords
       lastFindingsCheck = now
       hasNewErrors = true
-      notify(logs.pass.matcher.findings.all)
+      hold { [findings = logs.pass.matcher.findings.all] session in session.notify(findings) }
+    }
+    if display.showsLoad, now - lastSettling >= Self.findingsEvery {
+      lastSettling = now
+      hold { [recent = logs.recent] session in session.settledRecords = recent }
     }
     if let pause = pauseToDiagnosis, now - concluded >= pause { conclude() }
     notifier?.poll()
@@ -183,6 +195,18 @@ package final class WatchSession {
       markStale()
     }
     if display.isDue { showSnapshot(now) }
+  }
+
+  /// Delays output until the lines that were read so far may be shown.
+  private func hold(_ output: @escaping (WatchSession) -> Void) {
+    guard redactor != nil else { return output(self) }
+    held.add(output, until: logs.labelsDue(at: .now))
+  }
+
+  /// Shows what is due; without a time, all that is held.
+  func showHeld(dueAt now: ContinuousClock.Instant?) {
+    logs.teach(&redactor)
+    while let output = now.map({ now in held.next(at: now) }) ?? held.next() { output(self) }
   }
 
   /// How long after the last diagnosis the next one is due; nil while it has to wait.
@@ -230,12 +254,22 @@ package final class WatchSession {
     if pace.takeDiagnosis(diagnosis.assessment.verdict, cost: cost, at: .now) {
       logs.news.forgetRates()
     }
-    reportRecoveries(diagnosis)
+    let (before, isBetweenRuns) = (present, stack.isBetweenRuns(at: now))
     present = diagnosis
+    if isBetweenRuns { markStale() }
+    hold { session in session.announce(diagnosis, after: before, isBetweenRuns: isBetweenRuns) }
+  }
+
+  private func announce(
+    _ diagnosis: PresentDiagnosis, after before: PresentDiagnosis?, isBetweenRuns: Bool
+  ) {
+    reportRecoveries(diagnosis, after: before)
     keepIncidentsIfDue()
     notify(diagnosis.outcome.report.findings)
     notifier?.take(diagnosis.outcome.report, containers: stack.inspections, redactor)
-    if stack.isBetweenRuns(at: now) { markStale() } else { notify(diagnosis) }
+    if !isBetweenRuns { notify(diagnosis) }
+    guard let wanted = options.exitConfidence else { return }
+    isConfident = diagnosis.assessment.causes.contains { $0.confidence >= wanted }
   }
 
   /// The logs behind their remembered faults, and the notes on those that lack older lines.
@@ -261,6 +295,7 @@ package final class WatchSession {
   private func finish() {
     if let inspection = inspecting.take() { take(inspection) }
     conclude()
+    showHeld(dueAt: nil)
     keepIncidents()
     display.close()
     notifications?.finish()

@@ -39,8 +39,9 @@ package struct EvidenceIntake {
   /// Names are relative to `root`; without one each path is its own. `input` stands for `-`.
   package init(
     _ sources: [EvidenceSource], root: String? = nil, input: EvidenceEntry? = nil,
-    temporaryFolder: String? = nil, takesPastesApart: Bool = true
+    temporaryFolder: String? = nil, takesPastesApart: Bool = true, keepsPipes: Bool = false
   ) {
+    limits.keepsPipes = keepsPipes
     self.input = input
     self.takesPastesApart = takesPastesApart
     if let temporaryFolder { limits.temporaryFolder = temporaryFolder }

@@ -7,12 +7,23 @@ package import Redaction
 package struct PartRedaction {
   private var redactor = Redactor(isNumbered: false)
 
-  package init(_ intake: EvidenceIntake? = nil, parts: [LogPart] = []) {
-    intake?.learn(into: &redactor)
+  /// For a scan.
+  package init(_ intake: EvidenceIntake, parts: [LogPart]) {
+    intake.learn(into: &redactor)
     for part in parts { redactor.learn(logged: part.secrets.all) }
   }
 
+  /// For parts that become one.
+  package init(hiding secrets: [PartSecrets]) { redactor.secretsOfParts = PartSecretIndex(secrets) }
+
   package init(_ redactor: Redactor) { self.redactor = redactor }
+
+  /// The hashes of all secrets that it knows once it has read a part's JSON.
+  func secrets(after json: [UInt8]) -> PartSecrets? {
+    var redaction = self
+    _ = redaction.redacted(json)
+    return redaction.redactor.partSecrets
+  }
 
   /// Returns the redacted JSON; a first pass learns passwords that other strings repeat unlabelled.
   package mutating func redacted(_ json: [UInt8]) -> [UInt8] {

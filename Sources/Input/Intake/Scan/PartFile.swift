@@ -2,6 +2,7 @@ package import Findings
 package import Basics
 import Essentials
 import Interpretation
+package import Redaction
 package import Rules
 
 /// The file that `scan` writes and `merge` reads: log parts and input errors.
@@ -36,11 +37,14 @@ package struct PartFile: Codable {
   package private(set) var refused: [UnusedInput]
   package private(set) var problems: [String]
   private var parts: [Part]
+  /// Nil without secrets, and in the parts of 0.3.0 and earlier.
+  private var hashes: [PartSecrets]?
 
   package init(
     _ parts: [LogPart], patterns: String, refused: [UnusedInput] = [],
-    problems: [String] = []
+    problems: [String] = [], secrets: [PartSecrets] = []
   ) {
+    hashes = secrets.isEmpty ? nil : secrets
     self.patterns = patterns
     self.refused = refused
     self.problems = problems
@@ -49,6 +53,14 @@ package struct PartFile: Codable {
         name: part.name, offset: part.offset, files: part.files,
         matcher: MatcherPart(part.matcher), activities: part.activities)
     }
+  }
+
+  /// What each scan behind this file has found to be secret.
+  package var secrets: [PartSecrets] { hashes ?? [] }
+
+  /// Notes the secrets of the scan, so that a merge hides them in the other parts too.
+  package mutating func noteSecrets(of redaction: PartRedaction) throws(PlainError) {
+    hashes = redaction.secrets(after: try bytes(nil)).map { found in [found] }
   }
 
   /// The parts as values that merge.

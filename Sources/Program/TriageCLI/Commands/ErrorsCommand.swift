@@ -27,9 +27,6 @@ enum ErrorsCommand: Command {
     let intake = try source.openToEnd()
     var list = try source.errors(in: intake)
     if try LineSelection(words) != nil || words.has("--where") {
-      guard intake.files.allSatisfy(\.entry.isRereadable) else {
-        throw UsageError("a filter reads the input twice: name a file, or use standard input")
-      }
       var counts = ChosenErrors(list.entries)
       let chosen = try source.read(intake) { printer, records in
         printer.pass(records, shown: .nameOfWork) { counts.add($0) }

@@ -3,6 +3,7 @@ import Analysis
 import Findings
 import Intake
 import LogStream
+import Redaction
 import ReportModel
 import Rules
 import WeaviateTriage
@@ -59,19 +60,25 @@ struct MergeCommand: Command {
     problems += cover.problems
     let refused = Set(read.flatMap(\.refused))
     let scanProblems = Set(read.flatMap(\.problems)).sorted()
+    let secrets = read.flatMap(\.secrets).sorted { $0.key.lexicographicallyPrecedes($1.key) }
     if let output = words["--partial"] {
       let here = knowledge.library.digest
       let patterns = read.map(\.patterns).first { $0 != here } ?? here
       let file = PartFile(
         cover.parts, patterns: patterns, refused: refused.sorted { $0.path < $1.path },
-        problems: scanProblems)
-      let bytes = try file.bytes(words.has("--no-redact") ? nil : PartRedaction())
+        problems: scanProblems, secrets: secrets)
+      let bytes = try file.bytes(words.has("--no-redact") ? nil : PartRedaction(hiding: secrets))
       return OutputFile.deliver(
         String(decoding: bytes, as: UTF8.self),
         errors: (knowledge.problems + problems + notices).warningLines,
         problems.isEmpty ? .nothingFound : .incomplete, to: output)
     }
-    return report(cover.parts, refused, (scanProblems + problems, notices), terminal)
+    var reading = reading(cover.parts, refused, (scanProblems + problems, notices))
+    reading.learnOtherSecrets = { [index = PartSecretIndex(secrets)] redactor in
+      redactor.secretsOfParts = index
+    }
+    return ReportDelivery(options: ReportOptions(words), output: words["--output"])
+      .outcome(reading, knowledge, terminal)
   }
 
   private func part(_ path: String) throws -> PartFile {
@@ -82,10 +89,10 @@ struct MergeCommand: Command {
     return try PartFile(bytes: bytes)
   }
 
-  private func report(
+  private func reading(
     _ parts: [LogPart], _ refused: Set<PartFile.UnusedInput>,
-    _ messages: (problems: [String], notices: [String]), _ terminal: Terminal
-  ) -> Outcome {
+    _ messages: (problems: [String], notices: [String])
+  ) -> BundleReading {
     let paths = [words["--compose"], words["--saved"]].compactMap { $0 }
     let intake = EvidenceIntake(paths: paths)
     var run = TriageRun(intake, knowledge, product: WeaviateAnalyzer())
@@ -98,8 +105,6 @@ struct MergeCommand: Command {
       EvidenceIntake.unused(input.path, input.format, input.note, bytes: input.bytes)
     }
     outcome.report.inputs.sort { $0.path < $1.path }
-    let reading = BundleReading(intake: intake, outcome: outcome)
-    return ReportDelivery(options: ReportOptions(words), output: words["--output"])
-      .outcome(reading, knowledge, terminal)
+    return BundleReading(intake: intake, outcome: outcome)
   }
 }

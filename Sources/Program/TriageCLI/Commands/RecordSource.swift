@@ -29,6 +29,8 @@ struct RecordSource {
   private var redactor = Redactor()
   /// Whether an analysis has read the logs, and taught it the secrets that they label.
   private var isAnalysed = false
+  /// Whether the output goes into a file, which is passed on and so hides what a ticket hides.
+  private let isForOthers: Bool
 
   init(_ words: CommandWords, _ context: CommandContext) throws {
     (self.words, self.context) = (words, context)
@@ -48,7 +50,9 @@ struct RecordSource {
     notes += sources.ofSender.map { folder in
       "the sender's rules in \(folder) were not used; if you trust them, name that folder with --patterns"
     }
-    redactor.hidesUsers = !context.terminal.outputIsTerminal || words["--output"] ?? "-" != "-"
+    isForOthers = words["--output"] ?? "-" != "-"
+    redactor.hidesUsers = !context.terminal.outputIsTerminal || isForOthers
+    redactor.hidesAddresses = isForOthers
     if isPiped {
       ProjectChoice(from: ".", context.environment)?.learn(into: &redactor, context.environment)
     }
@@ -65,7 +69,7 @@ struct RecordSource {
     case .paths(let paths):
       intake = EvidenceIntake(
         SavedLogProject.sources(paths, context.environment), input: piped,
-        temporaryFolder: context.environment["TMPDIR"])
+        temporaryFolder: context.environment["TMPDIR"], keepsPipes: !words.has("--follow"))
     case .running(var stack, _):
       stack.isForViewing = true
       let collected = try stack.collect(progress: context.terminal.showProgress)
@@ -77,6 +81,7 @@ struct RecordSource {
       intake = EvidenceIntake([.collected(collected)])
     }
     intake.learn(into: &redactor)
+    if isForOthers { EnvironmentValues(intake)?.learn(into: &redactor) }
     problems += intake.problems
     return intake
   }
@@ -96,6 +101,12 @@ struct RecordSource {
     redactor.keep(records.services)
     if !isAnalysed, !words.has("--no-redact") { redactor.learn(logged: logs.labelledSecrets()) }
     return (records, chosen)
+  }
+
+  /// Learns the secrets that logs have labelled before they are followed.
+  mutating func learnPast(of intake: EvidenceIntake) {
+    guard !words.has("--no-redact") else { return }
+    redactor.learn(logged: LogView(intake).labelledSecrets(isFollowed: true))
   }
 
   /// A printer with the filters and the redaction of the command line.
@@ -131,6 +142,9 @@ struct RecordSource {
     guard !outcome.logs.isEmpty || !intake.viewedLogs.isEmpty else { throw noLog }
     redactor.keep(outcome.report.meaningfulNames)
     redactor.learn(logged: outcome.secrets)
+    if isForOthers {
+      BundleReading(intake: intake, outcome: outcome).learnForReport(into: &redactor)
+    }
     isAnalysed = true
     return (words.has("--no-redact") ? outcome.report : outcome.report.redacted(by: &redactor))
       .errors

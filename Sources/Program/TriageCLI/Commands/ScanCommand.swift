@@ -39,13 +39,15 @@ enum ScanCommand: Command {
       ?? LogSet.all(of: intake.files).sets.map { LogPart.read($0, index) }
     if parts.isEmpty { problems.append("\(paths.joined(separator: ", ")): no logs found") }
     let refused = intake.refused.map(PartFile.UnusedInput.init)
-    let file = PartFile(
+    var file = PartFile(
       parts, patterns: knowledge.library.digest, refused: refused,
       problems: intake.problems)
     problems += parts.flatMap(\.files).compactMap { file in
       file.failure.map { "\(file.path): \($0)" }
     }
-    let bytes = try file.bytes(words.has("--no-redact") ? nil : PartRedaction(intake, parts: parts))
+    let redaction = PartRedaction(intake, parts: parts)
+    try file.noteSecrets(of: redaction)
+    let bytes = try file.bytes(words.has("--no-redact") ? nil : redaction)
     return OutputFile.deliver(
       String(decoding: bytes, as: UTF8.self), errors: (knowledge.problems + problems).warningLines,
       problems.isEmpty ? .nothingFound : .incomplete, to: output)

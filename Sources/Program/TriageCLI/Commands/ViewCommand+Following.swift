@@ -18,15 +18,36 @@ extension ViewCommand {
     words["--tail"].flatMap(Int.init) ?? (source.selection.since == nil ? 100 : nil)
   }
 
+  /// How long a pipe may stay open before it is followed; nil if its end is awaited.
+  ///
+  /// Only at the end are all secrets known. A person waits for no end, and a program not for long.
+  private var patience: Duration? {
+    if output.isTerminal || words.has("--no-redact") { return .zero }
+    return output.isFile ? nil : .seconds(10)
+  }
+
   /// Returns standard input if it ends; one that stays open is shown as it comes.
-  func readOrFollowInput(mayFollow: Bool) throws -> EvidenceEntry? {
+  mutating func readOrFollowInput(mayFollow: Bool) throws -> EvidenceEntry? {
+    let (patience, isInterrupted) = (mayFollow ? patience : nil, context.isInterrupted)
     let stays = Mutex(mayFollow && words.has("--follow"))
-    let start = PipeSource(isInterrupted: { stays.withLock { $0 } }) { _, pace in
-      if mayFollow, pace.staysOpen { stays.withLock { $0 = true } }
+    let openSince = Mutex<ContinuousClock.Instant?>(nil)
+    let mayNote = context.terminal.errorsAreTerminal
+    let start = PipeSource(isInterrupted: { stays.withLock { $0 } || isInterrupted() }) { _, pace in
+      guard pace.staysOpen else { return }
+      let now = ContinuousClock.now
+      let since = openSince.withLock { since in exchange(&since, with: since ?? now) }
+      if let patience, now - (since ?? now) >= patience { return stays.withLock { $0 = true } }
+      guard since == nil else { return }
+      // From now on, Ctrl-C shows what was read.
+      Interruption.holdAll()
+      guard mayNote else { return }
+      CommandLineProgram.writeError(
+        "note: waiting for the end of the input; --follow shows lines as they come\n")
     }
     let text = try EvidenceEntry(
       rereading: "-", folder: context.environment["TMPDIR"], input: start)
-    guard start.pace.wasInterrupted else { return text }
+    guard start.pace.wasInterrupted, !isInterrupted() else { return text }
+    if text.size > 0 { source.learnPast(of: EvidenceIntake([.path("-")], input: text)) }
     var (past, isOpen): ((any ByteSource)?, Bool) = (try text.open(), true)
     try follow { live in
       let isReady =
@@ -131,9 +152,13 @@ extension ViewCommand {
     var live = live
     var goesOn = true
     Interruption.holdAll()
+    defer {
+      printer.endFollowing()
+      output.write(printer.takeBytes())
+    }
     while goesOn, !context.isInterrupted(), output.isOpen {
       goesOn = try step(&live)
-      for record in live.takeBatch() where chosen.isWanted(record.service) { printer.take(record) }
+      printer.follow(live.takeBatch(), at: .now, isWanted: chosen.isWanted)
       output.write(printer.takeBytes())
     }
   }

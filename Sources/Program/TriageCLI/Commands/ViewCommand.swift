@@ -73,6 +73,7 @@ struct ViewCommand: Command {
     guard words.has("--follow"), !source.isPiped, intake.hasEvidence else {
       return try show(intake)
     }
+    source.learnPast(of: intake)
     switch source.input {
     case .paths: try follow(files: intake)
     case .running: try follow(containers: intake)

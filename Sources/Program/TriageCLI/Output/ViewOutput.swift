@@ -21,6 +21,7 @@ final class ViewOutput {
   }
 
   var isTerminal: Bool { path == nil && context.terminal.outputIsTerminal }
+  var isFile: Bool { path != nil || FileDescriptor.standardOutput.metadata?.kind == .file }
   var usesColor: Bool { path == nil && context.terminal.usesColor }
   var isOpen: Bool { failure == nil }
 

@@ -27,6 +27,7 @@ struct StoredSecretTests {
     "compose.yaml": compose,
     ".env": "API_TOKEN=inToken73q8Zr2tYb\nPARTNER=inUnknown-value\nLOG_LEVEL=info\n",
     "conf/shop.conf": settings,
+    "conf/shop.json": #"{"owner": "inMailbox@bücher.de", "phone": "+44-7700-900106"}"#,
     "conf/users": "ann:inAccounts\n",
     "conf/htpasswd": "bob:$apr1$inHashes$Zr2tYb6cHn4wq8Zr2tYb6c\n",
     "conf/account.json":
@@ -41,7 +42,7 @@ struct StoredSecretTests {
   ]
   private static let secrets = [
     "inCommand", "inAddress", "inToken", "inUnknown", "hunter2", "inAccounts", "inHashes", "inJSON",
-    "inYAML",
+    "inYAML", "inMailbox", "7700-900106",
   ]
   private static let served = #"10.0.0.1 - - "GET /items HTTP/1.1" 200 15"#
 
