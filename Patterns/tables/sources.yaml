@@ -117,3 +117,146 @@
   words: [MAX, MIN, LIMIT, SIZE, COUNT, PORT, TIMEOUT, INTERVAL, TTL, SECONDS, MINUTES, MEMORY, UID, GID]
 - name: option-variables
   words: [OPTS, OPTIONS, ARGS, FLAGS]
+
+# HarmlessWords: the literals and values that output for other people shows. One of these makes three words a sentence.
+- name: grammar-words
+  words: [the, an, is, are, was, were, be, been, has, have, had, not, "no", cannot, can, could, should, must, will,
+    would, does, do, did, to, for, of, in, "on", at, by, with, without, from, into, and, or, but, if, when, while, than,
+    this, that, these, it, its, you, your, we, please, there, here, already, yet, only, all, any, don, doesn, isn]
+# Shown even as an argument of a login.
+- name: constant-values
+  words: ["null", none, nil, utf8, utf-8, utf8mb4, tcp, udp, http, https, require, prefer, disable, verify-full, bearer,
+    basic, "::1", host.docker.internal, "1433", "3306", "5432", "5672", "6379", "27017", ":memory:"]
+# Endings of files and hosts, beside those of code and data.
+- name: name-endings
+  words: [com, org, net, io, dev, app, edu, gov, info, biz, co, eu, de, uk, fr, nl, ru, cn, br, local, localhost,
+    internal, lan, test, example, invalid, svc, cloud, conf, cfg, cnf, ini, yaml, yml, json, toml, xml, html, htm, css,
+    scss, sql, csv, env, sock, properties, template, tmpl, war, wsgi, asgi, db, sqlite, sqlite3, key, prisma, proto,
+    service]
+# Beside the harmless variables, the last words of settings and functions that take the name of something.
+- name: naming-settings
+  words: [import, require, include, package, namespace, class, classname, logger, table, tablename, column, field,
+    index, topic, channel, exchange, event, method, role, group, owner, job, label, target, upstream, network,
+    interface, directory, folder, filename, root, extension, plugin, adapter, handler, formatter, middleware, app,
+    encoder, codec, cipher, zone, route, router, entrypoint, resolver, datasource, component, view, layout, theme,
+    platform, arch, stage, branch, scope, kind, task, view_name, job_name, related_name, table_name, class_name,
+    module_name, file_name, index_name, container_name, pool_name, dbname, workdir, loglevel, datadir, pidfile, logfile,
+    use, lib, attribute, selector, from]
+# Commands and directives of which every argument is a name.
+- name: naming-commands
+  words: [apt, apt-get, apk, yum, dnf, microdnf, pip, pip3, pipenv, poetry, uv, conda, npm, npx, yarn, pnpm, corepack,
+    gem, bundle, composer, cargo, mvn, mvnw, gradle, gradlew, docker-php-ext-install, docker-php-ext-enable,
+    docker-php-ext-configure, pecl, a2enmod, a2ensite, mkdir, cd, cp, mv, rm, ln, ls, cat, touch, chmod, chown, chgrp,
+    tar, source, which, adduser, addgroup, useradd, groupadd, usermod, gunicorn, uvicorn, celery, daphne, copy, workdir,
+    expose, volume, stopsignal, server_name, listen, location, rewrite, try_files, upstream, proxy_pass, fastcgi_pass,
+    uwsgi_pass, grpc_pass, reverse_proxy, ssl_ciphers, ssl_protocols, gzip_types, limit_req, limit_req_zone, limit_conn,
+    limit_conn_zone, proxy_cache, proxy_cache_path, access_log, error_log, load_module, loadmodule, frontend, backend,
+    default_backend, servername, serveralias]
+# In a script, a command follows these.
+- name: command-prefixes
+  words: [run, cmd, entrypoint, healthcheck, onbuild, shell, sudo, exec, time, nohup, if, then, elif, else, do, while,
+    until, "!", xargs]
+# The last words of functions, and the commands, that write a message.
+- name: message-calls
+  words: [print, println, printf, puts, echo, log, debug, info, warn, warning, error, errorf, exception, fatal, fatalf,
+    critical, panic, raise, throw, abort, die, fail, flash, alert, writeline]
+# Words of functions, and commands, that log in.
+- name: login-calls
+  words: [login, logon, signin, connect, pconnect, connection, auth, authenticate, authentication, authorize,
+    credential, credentials, dial, simplebinds, simplebind, ldapbind, createpool, createtransport, createclient, pdo,
+    mysqli, sequelize, chpasswd]
+# In a sentence with one of these, only known words are shown.
+- name: secret-cues
+  words: [password, passwords, passwd, passphrase, passcode, passwort, pass, pw, pwd, secret, secrets, key, keys, token,
+    tokens, login, credential, credentials, community, pin, requirepass]
+# Sections that assign passwords to users, and sections whose keys may be the secrets.
+- name: account-sections
+  words: [users, accounts, logins, passwords, credentials]
+- name: secret-sections
+  words: [map, tokens, keys, apikeys, secrets, passwords, codes]
+# A long hexadecimal word after one of these is no key.
+- name: id-labels
+  words: [id, ids, uuid, guid, trace, traceparent, span, request, req, correlation, sha, sha1, sha256, sha512, md5,
+    hash, digest, checksum, etag, commit, revision, rev, ref, fingerprint, container, containers, image, layer, overlay,
+    volume, volumes, network, endpoint, sandbox, node, moby, docker, runc, shard, expected, got, actual]
+# A value that has only these words, or names of its own file, is harmless. No word here is a likely password.
+- name: technical-words
+  words: [about, above, accept, access, account, ack, acl, action, activate, active, add, addr, address, after, again,
+    against, age, agent, alias, align, allow, allkeys, alpine, also, always, amd64, amount, amqp, analytics, anonymous,
+    answer, aof, apache, api, append, application, apply, archive, area, arg, argument, arm64, array, article, artifact,
+    artisan, asc, ascii, ask, assert, asset, assign, async, attach, attachment, attempt, audio, audit, author, auto,
+    automatic, available, avatar, await, aws, azure, back, background, backoff, backup, bad, balance, bar, base, base64,
+    bash, batch, because, before, begin, below, beta, between, big, bin, binary, bind, bit, blank, blob, block, body,
+    bookworm, bool, boolean, boot, bootstrap, border, both, bottom, bound, box, bridge, broker, browser, buffer, bug,
+    build, builder, bullseye, business, buster, busy, button, byte, cache, calculate, call, callback, cancel, card,
+    cart, cascade, case, cat, catalog, catch, category, center, cert, certificate, cgi, chain, change, char, character,
+    chart, chat, check, checkout, child, choice, chunk, city, clean, cleanup, clear, cli, click, client, clone, close,
+    closing, cluster, code, collect, collection, collectstatic, color, combined, command, comment, commit, common,
+    compare, compile, complete, compose, compress, compute, concurrency, condition, config, configuration, configure,
+    confirm, conn, console, const, constraint, consume, consumer, contact, contain, container, content, context,
+    continue, contrib, control, controller, convert, cookie, core, correct, cors, cost, count, counter, country, cpu,
+    crash, create, crit, cron, csrf, curl, currency, current, cursor, custom, customer, daemon, daily, dashboard, data,
+    date, datetime, day, debian, decimal, decode, default, define, deflate, delay, delete, deliver, delivery, deny,
+    denied, depend, dependency, dependencies, deploy, deployment, deprecated, deps, desc, describe, description, design,
+    dest, destination, detail, detect, device, dict, diff, different, direct, directive, disable, discard, disconnect,
+    discovery, disk, dispatch, display, dist, div, django, dns, doc, docker, dockerfile, document, done, dotnet, double,
+    down, download, draft, drop, dry, dump, duplicate, duration, during, dynamic, each, edit, editor, elastic,
+    elasticsearch, element, email, embed, emerg, emit, empty, enable, encode, encrypt, end, engine, enough, ensure,
+    enter, entity, entry, enum, equal, err, errno, escape, etc, eval, even, every, everysec, exact, exceed, except,
+    exclude, execute, exist, exit, expect, expire, expiry, explicit, export, exporter, express, expression, extend,
+    external, extra, extract, factory, failure, fallback, fastapi, fastcgi, fatal, favicon, feature, fetch, filter,
+    final, find, finish, first, fix, flag, flask, flex, float, flush, follow, font, footer, force, foreign, forbidden,
+    fork, form, forward, forwarded, found, fpm, frame, framework, free, front, full, func, function, gateway, general,
+    generate, generic, get, git, github, given, global, golang, graceful, grafana, graph, graphql, grep, grid, grpc,
+    guard, gzip, handle, handshake, haproxy, hard, hash, head, header, health, healthy, healthz, heap, heartbeat,
+    height, help, helper, hex, hidden, high, history, hit, home, hook, hour, hourly, href, hs256, httpd, httponly, icon,
+    identity, idle, ignore, immediate, immutable, implement, inactive, inbound, incoming, increment, inet, inherit,
+    init, initial, initialize, inline, inner, input, insecure, insert, inside, inspect, install, instance, instead, int,
+    integer, integration, interactive, interval, inventory, invoice, ipv4, ipv6, iso, issue, issuer, item, java,
+    javascript, jdbc, jdk, join, journal, jre, jwt, just, kafka, keep, keepalive, keyword, kill, known, kubernetes,
+    large, last, latency, latest, launch, layer, lazy, leader, least, leastconn, left, legacy, len, length, less, let,
+    letsencrypt, library, license, lifetime, like, line, link, lint, linux, list, listener, literal, live, load, loader,
+    loading, location, lock, logfmt, logging, logic, logout, loki, long, lookup, loop, lost, low, lower, lru, lfu, lts,
+    machine, mail, mailer, main, make, manage, management, manager, manifest, manual, many, map, mapping, margin,
+    mariadb, mark, match, max, maximum, maxmemory, may, media, medium, mem, member, memcached, memory, menu, merge,
+    message, meta, metadata, metric, middle, migrate, migration, mime, min, minimal, minimum, minio, minute, mirror,
+    miss, missing, mobile, mock, mod, modify, mongo, mongodb, monitor, month, monthly, more, most, mount, move, mqtt,
+    msg, multi, multipart, multiple, mutex, mysql, mysqld, name, native, nav, need, nested, network, never, new, next,
+    nginx, node, nodelay, noeviction, nofile, noinput, non, noninteractive, nologin, normal, nosniff, note, nothing,
+    notice, notification, notify, now, num, number, numeric, oauth, object, octet, offline, offset, old, omit, once,
+    one, online, open, openid, openssl, operation, operator, opt, option, optional, oracle, order, orm, other,
+    otherwise, out, outbound, outer, output, over, overflow, override, overwrite, own, pad, padding, page, pagination,
+    panel, parallel, param, parameter, parent, parse, parser, part, partial, partition, patch, pattern, pause, payload,
+    payment, peer, pending, per, percent, perform, period, permanent, permission, permit, persist, persistent, phase,
+    phone, photo, php, pick, pid, ping, pipe, pipefail, pipeline, place, placeholder, plain, plan, point, poll, pool,
+    pop, position, possible, post, postgres, postgresql, pragma, pre, prefix, preload, prepare, present, preserve,
+    preview, previous, price, primary, priority, probe, problem, proc, process, processor, prod, produce, producer,
+    product, program, progress, project, prometheus, prompt, prop, property, protect, provide, proxy, prune, psql,
+    publish, pull, purge, push, put, pytest, python, python3, quantity, query, question, quiet, quit, quota, quote,
+    rabbitmq, rails, random, range, rate, raw, reach, react, read, readonly, ready, real, realm, reason, rebuild,
+    receive, recent, recipient, recommend, reconnect, record, recover, recursive, redirect, redis, reduce, ref,
+    reference, referer, referrer, refresh, refuse, regex, register, registry, regular, reject, relation, relative,
+    release, reload, remain, remote, remove, rename, render, repeat, replace, replica, replication, reply, repo, report,
+    repository, req, request, reset, resolve, resource, respond, response, rest, restart, restore, restrict, result,
+    resume, retention, retry, retries, return, reuse, revalidate, reverse, review, revision, right, robin, rollback,
+    rotate, round, roundrobin, row, rpc, rs256, ruby, rule, runner, running, runserver, runtime, safe, same, sameorigin,
+    sample, save, scale, scan, schedule, scheduler, score, scram, scrape, screen, script, scroll, search, sec, second,
+    secondary, section, secure, security, sed, see, seed, segment, select, self, send, sender, sent, sentinel, separate,
+    sequence, serial, serialize, serializer, serve, session, set, setting, settings, setup, sha1, sha256, sha512, md5,
+    shard, share, shop, short, show, shutdown, side, sidekiq, sign, signal, signup, silent, simple, since, single, site,
+    skip, sleep, slim, slot, slow, slug, small, smtp, snapshot, socket, soft, some, something, sort, space, span, spec,
+    special, specific, split, spring, src, sse, ssh, ssl, stable, stack, standalone, standard, start, starttls, startup,
+    stat, state, statement, static, staticfiles, statistic, status, stderr, stdin, stdout, step, still, stock, stop,
+    stopped, storage, store, str, stream, strict, string, strip, struct, stub, style, sub, subject, submit, subnet,
+    subscribe, subscription, success, successful, such, suffix, sum, summary, supervisor, supervisord, support, swap,
+    switch, symbol, sync, syntax, sys, syslog, system, tab, tail, take, team, temp, temporary, tenant, term, terminate,
+    text, thread, three, threshold, throttle, through, ticket, timer, timestamp, title, tls, tlsv1, tmp, today, todo,
+    toggle, too, tool, top, total, trace, track, traefik, traffic, transaction, transfer, transform, translate,
+    transport, tree, trigger, trim, trust, try, ttl, tuple, turn, two, typescript, ubuntu, unable, unauthorized,
+    unavailable, undefined, under, unexpected, unhealthy, unicode, unique, unit, unix, unknown, unless, unlimited,
+    unlock, unsafe, unset, unsupported, unused, update, upgrade, upload, upper, uri, url, urlencoded, usage, used,
+    useful, using, usr, utc, util, utility, uuid, uwsgi, val, valid, validate, validation, validator, value, var,
+    varchar, variable, variant, vary, vector, vendor, venv, verbose, verification, verify, via, video, virtual, visible,
+    vite, void, volatile, wait, wal, want, watch, weaviate, web, webhook, webpack, website, websocket, week, weekly,
+    weight, wget, what, where, whether, which, whole, why, wide, widget, width, window, within, word, work, worker,
+    workflow, workspace, wrap, wrapper, write, writable, wrong, www, xhr, xss, year, zero, zip, zstd]

@@ -38,6 +38,8 @@ package struct Redactor: Sendable {
   private var searched: [LoggedSecrets.Secret] = []
   private var fragments = SecretFragments()
   private var sourceLines = KnownLines()
+  /// The literals of the project's files, which are hidden whenever addresses are.
+  package var literals: HiddenLiterals?
   /// How many secrets came from `LoggedSecrets`.
   private var loggedCount = 0
   /// A cache of scan results by text; a report is scanned twice and repeats many texts.
@@ -164,6 +166,7 @@ package struct Redactor: Sendable {
   package mutating func redact(_ text: String, alsoHiding parts: [String]) -> String {
     let bytes = Array(text.utf8)
     if bytes.contains(0x0a) { sourceLines.addTraceback(bytes) }
+    if hidesAddresses { literals?.add(codeIn: bytes) }
     let found = spans(in: bytes, of: text)
     var matches = correctingSourceLines(matches(in: bytes, found), in: bytes)
     for part in parts.map({ part in Array(part.utf8) }) where !part.isEmpty {
@@ -259,9 +262,10 @@ package struct Redactor: Sendable {
 
   /// The spans that were found and the known secrets, in order.
   private func matches(in bytes: [UInt8], _ found: [SecretSpan]) -> [Match] {
-    let repeated = (known.occurrences(in: bytes) + fragments.occurrences(in: bytes)).map {
+    var repeated = (known.occurrences(in: bytes) + fragments.occurrences(in: bytes)).map {
       (range, secret) -> Match in (range, secret[...], kinds[secret] ?? .secret)
     }
+    repeated += literalMatches(in: bytes)
     let former = (formerSecrets?.ranges(in: bytes) ?? []).filter { isDistinct(bytes[$0]) }
       .map { SecretSpan(range: $0, kind: .secret) }
     let ofParts = (secretsOfParts?.matches(in: bytes) ?? []).filter { match in
@@ -373,7 +377,7 @@ package struct Redactor: Sendable {
 
   mutating func remember(_ secret: ArraySlice<UInt8>, _ kind: SecretKind) {
     let key = Array(secret)
-    guard kinds[key] == nil, known.secret(of: key) == nil else { return }
+    guard kind != .value, kinds[key] == nil, known.secret(of: key) == nil else { return }
     kinds[key] = kind
     if kind == .privateKey { rememberLines(of: key) }
     guard !kind.isPersonal else { return }

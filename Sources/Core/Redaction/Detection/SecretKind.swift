@@ -2,6 +2,8 @@
 package enum SecretKind: String, Codable, Sendable {
   case password
   case token
+  /// A literal or a setting's value that is not known to be harmless.
+  case value
   case secret
   case apiKey = "api-key"
   case privateKey = "private-key"

@@ -1,11 +1,13 @@
 /// What the name of a called function says about its arguments.
 struct CalledFunction {
+  let name: ArraySlice<UInt8>
   /// The words of its own name, and those of the object or module before it.
   private let words: [String]
   private let owner: [String]
   private let secretInName: SecretUse?
 
   init(path: [ArraySlice<UInt8>]) {
+    name = path.last ?? []
     words = SecretNames.words(of: path.last ?? [])
     owner = SecretNames.words(of: path.dropLast().last ?? [])
     secretInName = SecretUse(path: path.suffix(1))
@@ -14,6 +16,15 @@ struct CalledFunction {
   /// Whether it takes the name of a setting, and then a value or a default: `getenv`, `define`.
   var takesNameAndValue: Bool {
     (words + owner.filter { word in word == "env" }).contains(where: Self.accessors.contains)
+  }
+
+  /// Whether it takes the name of a setting and returns its value.
+  var readsSetting: Bool { ["get", "getenv", "env", "fetch", "config"].contains(words.first) }
+
+  /// The role of its strings, if it logs in or writes a message.
+  func roleOfArguments(_ lists: HarmlessWords) -> Literal.Role? {
+    if words.suffix(1).contains(where: lists.messaging.contains) { return .message }
+    return (words + [words.joined()]).contains(where: lists.login.contains) ? .login : nil
   }
 
   /// Whether its result is its argument in another form: `Buffer.from`, `GetBytes`, `orElse`.

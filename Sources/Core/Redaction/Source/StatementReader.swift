@@ -22,6 +22,8 @@ struct StatementReader {
     /// The target and the use of the element that contains the brackets.
     var outerTarget: ArraySlice<UInt8>?
     var outerUse: SecretUse?
+    /// The role that the calls around the brackets give to a string.
+    var role = Literal.Role.value
     var position = 0
     var firstString: ArraySlice<UInt8>?
     var element = Element()
@@ -32,6 +34,9 @@ struct StatementReader {
   private var scope = Scope()
   private var outerScopes: [Scope] = []
   private var secrets: [SecretSpan] = []
+  /// Nil unless all strings are collected.
+  private var lists: HarmlessWords?
+  private var literals: [Literal] = []
 
   private static let maxNameBytes = 80
   private static let minSecretDigits = 6
@@ -43,6 +48,16 @@ struct StatementReader {
     var reader = StatementReader(tokens.filter { token in token.kind != .comment }, of: bytes)
     for index in reader.tokens.indices { reader.read(at: index) }
     return reader.secrets
+  }
+
+  /// Every string among the tokens, with what its statement says about it.
+  static func literals(among tokens: [SourceToken], of bytes: [UInt8], _ lists: HarmlessWords)
+    -> [Literal]
+  {
+    var reader = StatementReader(tokens.filter { token in token.kind != .comment }, of: bytes)
+    reader.lists = lists
+    for index in reader.tokens.indices { reader.read(at: index) }
+    return reader.literals
   }
 
   private init(_ tokens: [SourceToken], of bytes: [UInt8]) {
@@ -82,7 +97,7 @@ struct StatementReader {
     case ";", "return", "raise", "throw": scope.element = Element()
     // A closing tag ends text such as `Your password:`.
     case "<" where text(at: index + 1) == "/": scope.element = Element()
-    case "(", "[", "{": openScope(text(at: index))
+    case "(", "[", "{": openScope(text(at: index), after: text(at: index - 1))
     case ")", "]", "}": closeScope()
     case "=", ":=", "||=", "??=", "+=", "<-", ":", "=>": assign(with: text(at: index))
     case "==", "===", "!=", "!==", "||", "??", "?:", "or":
@@ -115,7 +130,7 @@ struct StatementReader {
     scope.element = element
   }
 
-  private mutating func openScope(_ bracket: String) {
+  private mutating func openScope(_ bracket: String, after previous: String) {
     let path = scope.element.path
     var inner = Scope(outerTarget: scope.element.target, outerUse: currentUse)
     switch bracket {
@@ -131,6 +146,10 @@ struct StatementReader {
         (inner.kind, inner.outerUse) = (.group, use)
       }
     }
+    // The body of a callback is no argument of the call that takes it.
+    let isBody = bracket == "{" && [")", "=>"].contains(previous)
+    let own = lists.flatMap { lists in inner.function?.roleOfArguments(lists) }
+    inner.role = isBody ? .value : scope.role == .login ? .login : own ?? scope.role
     outerScopes.append(scope)
     scope = inner
   }
@@ -189,9 +208,36 @@ struct StatementReader {
         secrets.append(SecretSpan(range: part, kind: use.kind))
       }
     }
+    if lists != nil { literals.append(literal(at: index, isKey: isKey, isCompared: isCompared)) }
     if isFirst, !isKey, scope.position == 0, scope.kind != .block { scope.firstString = name }
     scope.element.path = isKey ? [name] : []
     scope.element.operandUse = nil
+  }
+
+  private func literal(at index: Int, isKey: Bool, isCompared: Bool) -> Literal {
+    let (element, outer) = (scope.element, scope.outerTarget ?? [])
+    var literal = Literal(range: tokens[index].range, role: scope.role, section: outer)
+    let isFirstArgument = scope.position == 0 && element.target == nil
+    // `cache.set("name", value)` has a second argument, and `builder.add("value")` has none.
+    let isLookup =
+      scope.function.map { function in
+        function.takesNameAndValue && (function.readsSetting || text(at: index + 1) == ",")
+      } ?? (scope.kind == .index && text(at: index + 1) == "]")
+    if isKey || isFirstArgument && isLookup {
+      literal.role = .key
+    } else if tokens.indices.contains(index - 1), tokens[index - 1].kind == .name {
+      // `import "name"`, `raise "message"`.
+      literal.key = bytes[tokens[index - 1].range]
+      if lists?.messaging.contains(literal.key.lowercased) == true { literal.role = .message }
+    } else if let target = element.target {
+      literal.key = isCompared ? [] : target
+    } else if let function = scope.function {
+      let isDefault = function.takesNameAndValue && scope.position == 1
+      literal.key = isDefault ? scope.firstString ?? [] : isFirstArgument ? function.name : []
+    } else if outer.isPlural {
+      literal.key = outer
+    }
+    return literal
   }
 
   private mutating func readNumber(_ token: SourceToken) {

@@ -1,5 +1,6 @@
 package import Analysis
 import Basics
+import ComposeFile
 import Essentials
 import Docker
 import Findings
@@ -56,6 +57,8 @@ package struct SupportBundle {
   package private(set) var omissions: [Omission] = []
   /// Judges the project's files, whose names are given; nil without a project.
   private var dataFiles: (policy: SourcePolicy, names: Set<String>)?
+  /// The project as its files give it, and the members that are files of it.
+  private var projectFiles: (project: ComposeProject?, names: Set<String>) = (nil, [])
   private(set) var inspections: [ContainerInspection] = []
   /// Nil without a local project.
   var memory: StackMemory?
@@ -164,11 +167,12 @@ package struct SupportBundle {
     for text in (memory?.formerTexts ?? []) + privateTexts { redactor.learn(text) }
     redactor.formerSecrets = memory?.formerSecrets
     redactor.keep(inspections.flatMap { container in [container.service, container.name] })
+    let sources = sourceFolder.map { local in SourceFolder(local.folder, SourcePolicy(nil)) }
+    redactor.literals = HiddenLiterals(
+      of: members, projectFiles: projectFiles.names, projectFiles.project, sources: sources)
     let values = EnvironmentValues(EvidenceIntake([.collected(original)]))
     values?.learn(into: &redactor)
-    if let folder = sourceFolder?.folder {
-      members.redactSourceLines(from: SourceFolder(folder, SourcePolicy(nil)), by: &redactor)
-    }
+    if let sources { members.redactSourceLines(from: sources, by: &redactor) }
     members = redactor.redact(members: members)
     if let values { members.hide(values, by: &redactor) }
     omissions = omissions.map { Omission(name: redactor.redact($0.name), reason: $0.reason) }
@@ -270,6 +274,10 @@ package struct SupportBundle {
     let folder = workspaceMembers(
       workspace, local, listed: listed, logs: texts, isLocal: host != nil
     ).filter { member in !files.contains { file in file.name == member.name } }
+    let built = folder.map(\.name).filter { name in
+      name != Workspace.name && local?.folder.timeOfSaving(name) != nil
+    }
+    projectFiles = (evidence.writtenProject, Set(files.map(\.name) + built))
     let checks = Self.members(of: measured.map(written.value.withUnreadMounts))
     let allLogs = logs.value + written.value.members + historyMembers(logs: texts)
     return Array(

@@ -101,7 +101,7 @@ struct ReplacedLines {
       return true
     }
     let isStillSecret =
-      Placeholder.occurs(in: value.text)
+      Placeholder.occurs(in: value.text) || value.placeholder.hasPrefix("<value-")
       || Redactor().credentials(in: line).contains(where: value.text.containsBytes)
     return isStillSecret && (oldWords.first == newWords.first || oldWords.count == newWords.count)
   }

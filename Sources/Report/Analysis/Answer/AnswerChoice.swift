@@ -7,7 +7,8 @@ package import ReportModel
 extension TriageReport {
   /// Returns the report without secrets and with its answer; every format is made from that.
   package func redacted(by redactor: inout Redactor) -> TriageReport {
-    hidingSecrets(by: &redactor).answered()
+    learnLiterals(into: &redactor)
+    return hidingSecrets(by: &redactor).answered()
   }
 
   /// Returns the report with its answer.

@@ -60,7 +60,9 @@ extension BundleReading {
     for path in paths.distinct() {
       let text =
         if let searchedProject { searchedProject.text(titled: path) } else { folder.text(of: path) }
-      if let text { redactor.learn(file: path, Array(text.utf8), isSecret: false) }
+      guard let text else { continue }
+      redactor.learn(file: path, Array(text.utf8), isSecret: false)
+      redactor.literals?.add(file: path, Array(text.utf8))
     }
   }
 }

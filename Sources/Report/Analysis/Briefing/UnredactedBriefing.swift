@@ -10,7 +10,14 @@ package struct UnredactedBriefing {
   let files: [(path: String, text: String)]
 
   package func redacted(by redactor: inout Redactor) -> Briefing {
-    for (path, text) in files { redactor.learn(file: path, Array(text.utf8), isSecret: false) }
+    for (path, text) in files {
+      redactor.learn(file: path, Array(text.utf8), isSecret: false)
+      redactor.literals?.add(file: path, Array(text.utf8))
+    }
+    // The lines of an excerpt are ranked, and only their own order shows which are source code.
+    for log in briefing.fitted(to: .max) where !log.quotesFile {
+      redactor.literals?.add(codeIn: Array(log.lines.map(\.text).joined(separator: "\n").utf8))
+    }
     return briefing.redacted(by: &redactor)
   }
 }

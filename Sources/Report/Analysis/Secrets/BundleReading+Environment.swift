@@ -5,10 +5,12 @@ package import Redaction
 import ReportModel
 
 extension BundleReading {
-  /// Teaches all that a report has to hide: the recognised secrets, and the unknown values of env files.
+  /// Teaches all that a report has to hide: the recognised secrets, the unknown values of env files,
+  /// and for other people the unknown literals.
   ///
   /// A repair needs those values in its edits and commands, so it only calls `learn(into:)`.
   package func learnForReport(into redactor: inout Redactor) {
+    learnLiterals(into: &redactor)
     learn(into: &redactor)
     guard var values = EnvironmentValues(intake) else { return }
     let report = outcome.report

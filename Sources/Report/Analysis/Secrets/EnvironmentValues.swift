@@ -62,6 +62,9 @@ package struct EnvironmentValues {
     for value in values where value.utf8.count >= Self.minSearchedBytes {
       redactor.learn(secret: value)
     }
+    // A watch redacts for the screen now, and for other people later.
+    if !values.isEmpty { redactor.literals = redactor.literals ?? HiddenLiterals(.builtIn) }
+    for value in values { redactor.literals?.add(repeated: Array(value.utf8)) }
   }
 
   /// Teaches the lines that a remedy would write; a new value that it proposes stays readable.

@@ -77,6 +77,12 @@ struct RedactedBundleTests {
   func redactionChangesNeitherVerdictNorFirstCause(folder: String) throws {
     let members = Self.members(of: folder)
     var redactor = Redactor(hidesAddresses: true)
+    let intake = EvidenceIntake([
+      .collected(CollectedStack(name: "s", members: members, problems: []))
+    ])
+    let project = EvidenceReader(intake).evidence().0.writtenProject
+    redactor.literals = HiddenLiterals(
+      of: members, projectFiles: Set(intake.projectTexts.map(\.file.path)), project, sources: nil)
     let redacted = redactor.redact(members: members)
     let answers = try [members, redacted].map(Self.answer)
     #expect(answers[0] == answers[1])
