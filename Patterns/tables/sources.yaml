@@ -141,7 +141,8 @@
     encoder, codec, cipher, zone, route, router, entrypoint, resolver, datasource, component, view, layout, theme,
     platform, arch, stage, branch, scope, kind, task, view_name, job_name, related_name, table_name, class_name,
     module_name, file_name, index_name, container_name, pool_name, dbname, workdir, loglevel, datadir, pidfile, logfile,
-    use, lib, attribute, selector, from]
+    use, lib, attribute, selector, from,
+    chown]
 # Commands and directives of which every argument is a name.
 - name: naming-commands
   words: [apt, apt-get, apk, yum, dnf, microdnf, pip, pip3, pipenv, poetry, uv, conda, npm, npx, yarn, pnpm, corepack,

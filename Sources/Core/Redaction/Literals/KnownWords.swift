@@ -32,6 +32,8 @@ struct KnownWords {
   /// Whether a run of letters and digits is a small number, a quantity, or made of known words.
   func isKnown(_ word: ArraySlice<UInt8>) -> Bool {
     if word.count <= 2 || isListed(word.lowercased) { return true }
+    // Emoji and other symbols begin with these bytes in UTF-8.
+    if [0xE2, 0xF0].contains(word.first), word.allSatisfy({ byte in byte >= 0x80 }) { return true }
     let number = word.prefix(while: \.isDigit)
     guard number.isEmpty else {
       let unit = word.dropFirst(number.count)

@@ -25,8 +25,9 @@ extension LiteralJudge {
     comment.split(separator: 0x0a).flatMap { line -> [Range<Int>] in
       let text = line.drop { byte in !byte.isAlphanumeric && byte < 0x80 && !byte.isOne(of: "\"'/")
       }
+      // Code and settings are written in ASCII.
       let isProse =
-        text.first.map { byte in byte.isUpper || byte >= 0x80 } == true
+        text.first(where: \.isLetter)?.isUpper == true || text.contains { byte in byte >= 0x80 }
         || isSentence(text, isMessage: false)
       return unknownParts(ofProse: text, isTrusted: isProse)
     }

@@ -57,6 +57,7 @@ struct HarmlessLiteralTests {
     ("a.py", #"run("SELECT colour FROM lanterns WHERE state = 'active'")"#),
     ("a.py", #"raise ValueError(f"the lantern {name} is not lit")"#),
     ("a.py", #"log.info("Laterne wurde gelöscht")"#), ("a.py", "# Light the lanterns at dusk"),
+    ("Dockerfile", "# pipenv 설치"),
     ("a.py", #"send(kind="violet", headers={"Content-Type": "application/json"})"#),
     ("a.py", #"tariff = getattr(self, name) or "tariff""#), ("a.py", #"connect(host="localhost")"#),
     ("a.js", "import lamp from 'violet-lantern'\nconst x = require('lantern')"),
