@@ -84,7 +84,8 @@ rules:
     class: module-missing
     title: The LaTeX package {name} is not installed
     fix: >-
-      Install it in the image: `tlmgr install {name}`, or on Debian the package that `apt-file search {name}.sty` names.
+      Install the package that has {name}.sty in the image; its name may differ. `tlmgr search --global --file
+      /{name}.sty` finds it in TeX Live, and `apt-file search /{name}.sty` on Debian.
     examples:
       match:
         - "! LaTeX Error: File `siunitx.sty' not found."

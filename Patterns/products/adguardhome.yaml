@@ -28,7 +28,9 @@ rules:
     class: setting-invalid
     object: AdGuardHome.yaml
     meaning: The configuration is not valid YAML.
-    fix: Copy the file first. Then correct it, or restore a backup; changes since the backup are lost.
+    fix: >-
+      Copy the file, then correct it. Only if that fails, restore this one file from a backup; its later changes are
+      lost.
     replaces-data: true
     source: AdguardTeam/AdGuardHome internal/configmigrate/migrator.go @75e43ab5
     examples:

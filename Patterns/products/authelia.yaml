@@ -8,8 +8,15 @@ rules:
     class: setting-missing
     object: storage.encryption_key
     meaning: The key for stored secrets is missing.
-    fix: Set AUTHELIA_STORAGE_ENCRYPTION_KEY with 20 characters or more; never change it.
+    fix: >-
+      If Authelia has data, set AUTHELIA_STORAGE_ENCRYPTION_KEY to the old key, which decrypts it. For a new
+      installation, choose 20 characters or more, and never change them.
     source: authelia/authelia internal/configuration/validator/const.go @23572030
+    examples:
+      match:
+        - |
+          authelia-1  | storage: option 'encryption_key' is required
+          authelia-1 exited with code 1
   - match: "storage: configuration for a 'local', 'mysql' or 'postgres' database must be provided"
     class: setting-missing
     object: storage

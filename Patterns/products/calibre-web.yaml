@@ -31,8 +31,13 @@ rules:
     class: module-missing
     object: '{name}'
     meaning: A Python module is not in the image.
-    fix: 'Pull the image again, or install {name} in your own Dockerfile.'
+    fix: Pull the image again, or install the package that provides the module {name} in your own Dockerfile.
     source: janeczku/calibre-web cps/__init__.py @7ec475e1
+    examples:
+      match:
+        - |
+          calibre-web-1  | Cannot import flask_wtf module, it is needed to run calibre-web
+          calibre-web-1 exited with code 1
   - match: 'Certfile path is invalid. Exiting...'
     class: file-missing
     object: '-c'

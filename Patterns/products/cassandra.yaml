@@ -25,8 +25,14 @@ rules:
     class: data-damaged
     object: commitlog
     meaning: A log file is empty or truncated, usually after a hard stop or a full disk.
-    fix: 'Copy the commitlog folder before you change anything: writes may exist only in that file.'
+    fix: >-
+      Stop the node and copy the commitlog folder before you change anything: writes may exist only in that file.
     source: docker-library/cassandra#246
+    examples:
+      match:
+        - |
+          cassandra-1  | Could not read commit log descriptor in file /var/lib/cassandra/commitlog/CommitLog-7-1.log
+          cassandra-1 exited with code 1
   - match: "Cannot start node if snitch's data center ({new}) differs from previous data center ({old})."
     class: cluster-membership
     object: CASSANDRA_DC

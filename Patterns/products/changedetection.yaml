@@ -29,8 +29,8 @@ rules:
     object: '{path}'
     meaning: The list of watches or proxies is truncated.
     fix: >-
-      Copy the folder, then correct the JSON file where the next line says that it is invalid. Only if that fails,
-      restore a backup; changes since the backup are lost.
+      Stop the container and copy the folder, then correct the JSON file where the next line says that it is invalid.
+      Only if that fails, restore this one file from a backup; its later changes are lost.
     replaces-data: true
     source: dgtlmoon/changedetection.io changedetectionio/__init__.py @fce24780
     examples:
@@ -68,8 +68,9 @@ rules:
     object: 'update_{number}'
     meaning: A data migration step failed.
     fix: >-
-      Copy the data folder. Remove the reason that the log names, and start again. Only if the migration still fails,
-      use the earlier image with the backup from before this step; changes since the backup are lost.
+      Stop the container and copy the data folder. Remove the reason that the log names, and start again. Only if the
+      migration still fails, use the earlier image with the backup from before this step; changes since the backup are
+      lost.
     source: dgtlmoon/changedetection.io changedetectionio/store/updates.py @fce24780
     examples:
       match:

@@ -26,8 +26,15 @@ rules:
     any-program: true
     object: bootstrap_expect
     meaning: Fewer servers than -bootstrap-expect have joined, or a single server lost its old address.
-    fix: Start all servers that -bootstrap-expect counts, and give each a fixed address. Copy the data folders before any recovery by hand.
+    fix: >-
+      Start all servers that -bootstrap-expect counts, and give each a fixed address. Before any recovery by hand, stop
+      the servers and copy the data folders.
     source: hashicorp/consul agent/structs/errors.go @03658a09
+    examples:
+      match:
+        - |
+          consul-1  | No cluster leader
+          consul-1 exited with code 1
   - match: 'listen tcp {address}: bind: address already in use'
     class: port-taken
     object: '8500'

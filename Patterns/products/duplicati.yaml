@@ -39,7 +39,9 @@ rules:
     class: data-version
     object: '{found}'
     meaning: A newer version of the program has written this database.
-    fix: Use the newer image again. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
+    fix: >-
+      Use the newer image again. To downgrade instead, stop the container and copy its whole data folder. Then restore
+      the pre-upgrade backup; changes since the backup are lost.
     replaces-data: true
     source: duplicati/duplicati Duplicati/Library/SQLiteHelper/Strings.cs @66cfb242
     examples:

@@ -484,19 +484,35 @@ rules:
     examples:
       match:
         - 'java.lang.IllegalStateException: alias [logs] has more than one write index [logs-000001,logs-000002]'
-  - match:
-      - 'org.elasticsearch.gateway.CorruptStateException'
-      - 'org.elasticsearch.index.translog.TranslogCorruptedException'
+  - match: 'org.elasticsearch.index.translog.TranslogCorruptedException'
+    class: data-damaged
+    replaces-data: true
+    meaning: The transaction log of one shard is damaged. The other shards are not affected.
+    fix: >-
+      Check the disk, and find the index with GET _cluster/allocation/explain. If the shard has a replica, Elasticsearch
+      recovers from it. Otherwise stop the node and copy its data folder. Then run elasticsearch-shard
+      remove-corrupted-data for that shard, which loses the writes in that log, and follow its instructions. Compare the
+      index's document count with your latest snapshot. Only if the snapshot is more complete, restore that one index.
+    source: >-
+      elastic/docs-content troubleshoot/elasticsearch/corruption-troubleshooting.md @18a1f707; Elasticsearch manual,
+      elasticsearch-shard
+    examples:
+      match:
+        - 'org.elasticsearch.index.translog.TranslogCorruptedException: translog from source [/usr/share/elasticsearch/data/indices/a1/0/translog] is corrupted'
+      no-match:
+        - 'org.elasticsearch.index.translog.TranslogCorruptedException: java.io.IOException: No space left on device'
+  - match: 'org.elasticsearch.gateway.CorruptStateException'
     class: data-damaged
     replaces-data: true
     meaning: A file in the data folder differs from what Elasticsearch wrote.
     fix: >-
-      Stop the node and copy its data folder. Check the disk, and that no other program changes these files. If other
-      nodes hold a replica of every shard, give this node a new volume and let it copy them. Only otherwise restore a
-      snapshot into a new volume, which lacks all later changes. Keep the old volume.
+      Stop the node and copy its data folder. Check the disk, and that no other program changes these files. If the
+      error names a file below indices/, only that index is damaged: recover it alone, from a replica or a snapshot. If
+      the node cannot start, and the other nodes have a master and a replica of every shard, give it a new volume. Only
+      otherwise restore a snapshot into a new volume, which lacks all later changes. Keep the old volume.
     source: elastic/docs-content troubleshoot/elasticsearch/corruption-troubleshooting.md @18a1f707
     examples:
       match:
-        - 'org.elasticsearch.index.translog.TranslogCorruptedException: translog from source [/usr/share/elasticsearch/data/indices/a1/0/translog] is corrupted'
+        - 'org.elasticsearch.gateway.CorruptStateException: codec footer mismatch (file truncated?)'
       no-match:
         - 'org.elasticsearch.gateway.CorruptStateException: java.io.IOException: No space left on device'

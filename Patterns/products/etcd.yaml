@@ -97,8 +97,15 @@ rules:
         class: data-damaged
         object: '--data-dir'
         meaning: The store is damaged, usually after a hard stop.
-        fix: Copy the data folder first. If the other members are healthy, replace this one; otherwise restore a snapshot, which loses later writes.
+        fix: >-
+          Stop the member and copy its data folder. If the other members are healthy, replace this one. Only if none of
+          them has the data, restore a snapshot, which loses later writes.
         source: etcd-io/etcd server/etcdserver/bootstrap.go @c34dc7ee
+        examples:
+          match:
+            - |
+              etcd-1  | failed to recover v3 backend from snapshot
+              etcd-1 exited with code 1
       - 'freepages: failed to get all reachable pages'
     check: >-
       Stop the member and copy its data folder. Check the disk for errors and free space, and whether the other

@@ -11,8 +11,15 @@ rules:
     any-program: true
     object: '{module}'
     meaning: A package is not in the image, or the program is started from another folder.
-    fix: Add {module} to requirements.txt and build again; for your own module check WORKDIR and the name in the command.
+    fix: >-
+      If {module} is your own module, check WORKDIR and the name in the command. Otherwise add the package that provides
+      it to requirements.txt and build again; its name may differ, as PyYAML does for yaml.
     source: seen in public reports
+    examples:
+      match:
+        - |
+          flask-gunicorn-1  | ModuleNotFoundError: No module named 'yaml'
+          flask-gunicorn-1 exited with code 1
   - match: 'Worker (pid:{pid}) was sent SIGKILL! Perhaps out of memory?'
     class: out-of-memory
     any-program: true

@@ -15,8 +15,15 @@ rules:
   - match: "Unknown output plugin '{type}'. Run 'gem search -rd fluent-plugin' to find plugins"
     class: module-missing
     meaning: The plugin, often elasticsearch, is not in the image.
-    fix: Build an image with gem install fluent-plugin-{type}.
+    fix: >-
+      Build an image with the gem that provides the output {type}. Its name may differ, as fluent-plugin-kafka does for
+      kafka2; `gem search -rd fluent-plugin` lists the gems.
     source: fluent/fluentd lib/fluent/registry.rb @ff8682d7
+    examples:
+      match:
+        - |
+          fluentd-1  | Unknown output plugin 'kafka2'. Run 'gem search -rd fluent-plugin' to find plugins
+          fluentd-1 exited with code 1
   - match: 'failed to flush the buffer. retry_times={} next_retry_time='
     class: connection-refused
     meaning: The target does not answer; it tries again with longer waits.

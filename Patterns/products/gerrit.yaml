@@ -24,7 +24,9 @@ rules:
     class: data-version
     object: '{needed}'
     meaning: A newer Gerrit has written these data.
-    fix: Use the newer image again. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
+    fix: >-
+      Use the newer image again. To downgrade instead, stop the container and copy its whole data folder. Then restore
+      the pre-upgrade backup; changes since the backup are lost.
     replaces-data: true
     source: GerritCodeReview/gerrit NoteDbSchemaVersionCheck.java
     examples:

@@ -14,7 +14,9 @@ rules:
     class: data-version
     object: '{version}'
     meaning: The image is older than the data.
-    fix: Use at least the version that wrote the data. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
+    fix: >-
+      Use at least the version that wrote the data. To downgrade instead, stop the container, copy its whole data
+      folder, and back up any separate database. Then restore the pre-upgrade backup; changes since the backup are lost.
     replaces-data: true
     source: go-gitea/gitea models/migrations/migrations.go @001808a182e8
     examples:

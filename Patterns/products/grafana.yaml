@@ -41,8 +41,15 @@ rules:
     class: data-version
     object: '{migration}'
     meaning: The database could not be migrated to this version; the rest of the line says why.
-    fix: Copy the database before you change anything, then correct what the line names.
+    fix: >-
+      Back up the database before you change anything; for SQLite, stop the container and copy its whole data folder.
+      Then correct what the line names.
     source: seen in public reports
+    examples:
+      match:
+        - |
+          grafana-1  | migration failed (id = create alert table)
+          grafana-1 exited with code 1
   - match: 'Datasource provisioning error: datasource.yaml config is invalid. Only one datasource per organization can be marked as default'
     class: setting-invalid
     object: provisioning
@@ -72,10 +79,7 @@ rules:
     any-program: true
     object: /var/lib/grafana/grafana.db
     meaning: The SQLite file is damaged, usually after a full disk or a hard stop.
-    fix: >-
-      Stop the container, copy grafana.db, and rescue its rows into a new file with sqlite3's .recover, or with .dump
-      after you change its final ROLLBACK to COMMIT. Only if that fails, restore a backup; changes since the backup are
-      lost.
+    procedure: sqlite-rescue
     replaces-data: true
     source: grafana/grafana
     examples:

@@ -22,7 +22,9 @@ rules:
     class: setting-invalid
     object: config.json
     meaning: The settings file is not valid JSON.
-    fix: Copy config.json, then correct it at the location in the error below. You can also restore it from the backups folder; changes since the backup are lost.
+    fix: >-
+      Copy config.json, then correct it at the location in the error below. Only if that fails, restore this one file
+      from the backups folder; its later changes are lost.
     replaces-data: true
     source: homebridge/homebridge src/server.ts @50f91541
     examples:

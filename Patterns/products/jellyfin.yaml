@@ -44,9 +44,15 @@ rules:
     class: data-version
     object: library.db
     meaning: The data is too old for a direct upgrade.
-    fix: Start 10.10.7 once on this volume, then the newer version; keep a backup.
+    fix: >-
+      Stop the container and copy the config folder. Then start 10.10.7 once on this volume, and then the newer version.
     versions: ">=10.11"
     source: jellyfin/jellyfin Jellyfin.Server/Migrations/Routines/20250420193000_MigrateLibraryDbCompatibilityCheck.cs @c3ed1407ca
+    examples:
+      match:
+        - |
+          jellyfin-1  | Your database does not meet the required standard. Only upgrades from server version 10.9.11 or above are supported.
+          jellyfin-1 exited with code 1
   - match: 'Expected to find only {marker} but found marker for {other}.'
     class: setting-invalid
     object: '{other}'
@@ -70,8 +76,13 @@ rules:
     class: data-version
     object: jellyfin.db
     meaning: The database could not be migrated.
-    fix: Read the reason in the line, and copy the config folder before you change it.
+    fix: Read the reason in the line. Stop the container and copy the config folder before you change it.
     source: jellyfin/jellyfin Jellyfin.Server/Migrations/JellyfinMigrationService.cs @c3ed1407ca
+    examples:
+      match:
+        - |
+          jellyfin-1  | Failed to apply migrations: table Users already exists
+          jellyfin-1 exited with code 1
   - match: 'I-frame image extraction failed, will attempt standard way.'
     role: noise
     meaning: Another extraction method is tried for that video.

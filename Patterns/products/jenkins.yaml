@@ -34,7 +34,10 @@ rules:
     class: data-damaged
     object: '{file}.xml'
     meaning: An XML file of the home folder cannot be parsed, after a full disk or a downgrade.
-    fix: Read the exception below it, which may only be a denied permission. If the XML is damaged, copy that file, then repair it or restore it from a backup, which loses later changes. Deleting it loses the job or setting in it.
+    fix: >-
+      Read the exception below it, which may only be a denied permission. If the XML is damaged, copy that file, then
+      repair it. Only if that fails, restore this one file from a backup, which loses its later changes. Deleting it
+      loses the job or setting in it.
     replaces-data: true
     source: jenkinsci/jenkins core/src/main/java/hudson/XmlFile.java @ff9430ee1d
     examples:

@@ -18,8 +18,15 @@ rules:
     class: data-version
     object: jupyterhub upgrade-db
     meaning: The database was written by another version of JupyterHub.
-    fix: 'Copy the database first, then run it once with the new image: `docker compose -f {compose-file} run --rm {service} jupyterhub upgrade-db`'
+    fix: >-
+      Stop the hub and back up its database, then upgrade that once with the new image: `docker compose -f
+      {compose-file} run --rm {service} jupyterhub upgrade-db`
     source: jupyterhub/jupyterhub jupyterhub/orm.py @2841153d
+    examples:
+      match:
+        - |
+          jupyterhub-1  | Found database schema version 4dc2d5a8c53c != 0eee8c825d24.
+          jupyterhub-1 exited with code 1
   - match: 'Failed to connect to db: {}'
     class: connection-refused
     meaning: The database cannot be opened; a SQLite file may be in a folder that cannot be written.

@@ -15,8 +15,16 @@ rules:
     class: setting-missing
     object: '{variable}'
     meaning: The Confluent image requires this variable to start.
-    fix: Set {variable} under environment:. For CLUSTER_ID, `docker compose -f {compose-file} run --rm --no-deps --entrypoint kafka-storage {service} random-uuid` makes one.
+    fix: >-
+      Set {variable} under environment:. For CLUSTER_ID, a broker with data needs the old one from meta.properties. For
+      a new cluster, `docker compose -f {compose-file} run --rm --no-deps --entrypoint kafka-storage {service}
+      random-uuid` makes one.
     source: seen in public reports
+    examples:
+      match:
+        - |
+          kafka-1  | Command [/usr/local/bin/dub ensure CLUSTER_ID] FAILED
+          kafka-1 exited with code 1
   - match: '{variable} environment variable not set'
     class: setting-missing
     object: '{variable}'
@@ -78,8 +86,13 @@ rules:
     any-program: true
     object: '{path}'
     meaning: Two brokers mount the same volume, or the old one is still stopping.
-    fix: Give each broker its own volume.
+    fix: Give each broker its own volume. The old volume has the data, so leave it with the one that wrote it.
     source: apache/kafka core/src/main/scala/kafka/log/LogManager.scala @1eb76443
+    examples:
+      match:
+        - |
+          kafka-1  | Failed to acquire lock on file .lock in /var/lib/kafka/data. A Kafka instance in another process or thread is using this directory.
+          kafka-1 exited with code 1
   - match: '{path} file not writable'
     class: path-not-permitted
     object: '{path}'
@@ -114,8 +127,15 @@ rules:
   - match: 'This broker ID is already in use.'
     class: cluster-membership
     meaning: Two brokers have the same node id, or the old session has not ended yet.
-    fix: Give every broker its own KAFKA_NODE_ID; after a quick restart wait for some seconds.
+    fix: >-
+      Give every broker its own KAFKA_NODE_ID; one that has data must keep its old id. After a quick restart wait for
+      some seconds.
     source: apache/kafka clients/src/main/java/org/apache/kafka/common/protocol/Errors.java @1eb76443
+    examples:
+      match:
+        - |
+          kafka-1  | This broker ID is already in use.
+          kafka-1 exited with code 1
   - match: 'Replication factor: {} larger than available brokers:'
     class: limit-reached
     object: offsets.topic.replication.factor

@@ -25,10 +25,16 @@ rules:
     class: data-damaged
     object: appendonly.aof
     meaning: The append-only file is corrupt.
-    fix: Copy the file first, then run keydb-check-aof --fix on it; all writes after the first damaged one are lost.
+    fix: >-
+      Stop the server and copy the volume, then run keydb-check-aof --fix on the file. All writes after the damage are
+      lost, so compare the number of keys with your latest snapshot or backup.
     replaces-data: true
     source: Snapchat/KeyDB src/aof.cpp @603ebb27
     examples:
+      match:
+        - |
+          keydb-1  | Bad file format reading the append only file: make a backup of your AOF file, then use ./keydb-check-aof --fix
+          keydb-1 exited with code 1
       no-match:
         - 'Bad file format reading the append only file: make a backup of your AOF file, then use ./keydb-check-aof --fix: Permission denied'
   - match: "Can't open the append-only file: {cause}"

@@ -51,5 +51,13 @@ rules:
     class: data-damaged
     object: database.sqlite
     meaning: The database is malformed.
-    fix: Stop the container and copy the config folder before you try any repair.
+    procedure: sqlite-rescue
+    replaces-data: true
     source: xerial/sqlite-jdbc SQLiteErrorCode.java
+    examples:
+      match:
+        - |
+          komga-1  | org.sqlite.SQLiteException: [SQLITE_CORRUPT] The database disk image is malformed
+          komga-1 exited with code 1
+      no-match:
+        - '[SQLITE_CORRUPT] No space left on device'

@@ -20,8 +20,14 @@ rules:
     class: setting-missing
     object: hostname
     meaning: The site's host name is not configured.
-    fix: 'Set hostname: in config.hjson; it must not change later.'
+    fix: >-
+      Set hostname: in config.hjson, to the old name if the instance has data; it must not change later.
     source: LemmyNet/lemmy crates/utils/src/settings/mod.rs @439734dd
+    examples:
+      match:
+        - |
+          lemmy-1  | Hostname variable is not set!
+          lemmy-1 exited with code 1
   - match: 'Error connecting to postgres://{}: {cause}'
     class: connection-refused
     meaning: PostgreSQL does not answer or refuses the login.

@@ -68,10 +68,7 @@ rules:
     class: data-damaged
     object: '{file}'
     meaning: The SQLite database is malformed.
-    fix: >-
-      Stop the container, copy {file}, and rescue its rows into a new file with sqlite3's .recover, or with .dump after
-      you change its final ROLLBACK to COMMIT. Only if that fails, put back the newest database from /config/Backups;
-      changes since the backup are lost.
+    procedure: sqlite-rescue
     replaces-data: true
     source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
     examples:
@@ -91,10 +88,8 @@ rules:
     class: data-damaged
     object: lidarr.db
     meaning: The database is locked, damaged or newer; the inner exception tells which.
-    fix: >-
-      Keep /config off network shares. If the database is malformed, copy it, and rescue its rows into a new file with
-      sqlite3's .recover, or with .dump after you change its final ROLLBACK to COMMIT. Only if that fails, restore a
-      backup; changes since the backup are lost.
+    fix: Keep /config off network shares. Continue only if the error says that the database is malformed.
+    procedure: sqlite-rescue
     replaces-data: true
     source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
     examples:

@@ -51,8 +51,13 @@ rules:
     class: data-version
     object: '{name}'
     meaning: A one-time migration of the config volume failed, which aborts startup.
-    fix: Keep a copy of /config, check that PUID may write there, and start again.
+    fix: Stop the container and copy /config, check that PUID may write there, and start again.
     source: linuxserver/docker-baseimage-alpine root/etc/s6-overlay/s6-rc.d/init-migrations/run @3.22-0e27f78e-ls12
+    examples:
+      match:
+        - |
+          linuxserver-1  | [migrations] 01-nginx-site-confs-default: failed with exit code 1, contact support
+          linuxserver-1 exited with code 1
   - match: '[env-init] cannot find secret in {variable}'
     class: file-missing
     object: '{variable}'

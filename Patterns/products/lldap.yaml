@@ -36,7 +36,9 @@ rules:
     class: path-not-permitted
     object: /data
     meaning: The data folder cannot be written by the user of the container.
-    fix: Make that user the owner of the host folder mounted at /data, or use a named volume.
+    fix: >-
+      Make that user the owner of the host folder mounted at /data, or use a named volume. A new volume starts empty, so
+      stop the container and copy any existing files into it.
     source: lldap/lldap docker-entrypoint.sh @9cc54ab0
     examples:
       match:
@@ -53,7 +55,9 @@ rules:
     class: data-version
     object: users.db
     meaning: A newer LLDAP has written this database.
-    fix: Use the newer image again. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
+    fix: >-
+      Use the newer image again. To downgrade instead, stop the container, copy its whole data folder, and back up any
+      separate database. Then restore the pre-upgrade backup; changes since the backup are lost.
     replaces-data: true
     source: lldap/lldap crates/sql-backend-handler/src/sql_migrations.rs @9cc54ab0
     examples:

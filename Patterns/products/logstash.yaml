@@ -40,8 +40,15 @@ rules:
   - match: 'Logstash could not be started because there is already another instance using the configured data directory.'
     class: data-locked
     meaning: Two instances share path.data, or a killed one left its .lock.
-    fix: Give each instance its own volume for path.data.
+    fix: >-
+      Give each instance its own volume for path.data. The old volume has the data, so leave it with the one that wrote
+      it.
     source: elastic/logstash logstash-core/locales/en.yml @5e535656
+    examples:
+      match:
+        - |
+          logstash-1  | Logstash could not be started because there is already another instance using the configured data directory.
+          logstash-1 exited with code 1
   - match: 'Logstash tried to bind to port {port}, but the port is already in use.'
     class: port-taken
     object: '{port}'

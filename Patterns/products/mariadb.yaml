@@ -52,10 +52,16 @@ rules:
     class: data-damaged
     object: /var/lib/mysql/aria_log_control
     meaning: A log of the system tables is damaged, usually after a hard stop.
-    fix: Copy the volume first, then do what the line says.
+    fix: >-
+      Stop the server and copy the volume, then do what the line says. aria_chk drops the rows that it cannot read, so
+      compare the row counts with your latest backup.
     replaces-data: true
     source: seen in public reports
     examples:
+      match:
+        - |
+          mariadb-1  | Aria recovery failed. Please run aria_chk -r on all Aria tables
+          mariadb-1 exited with code 1
       no-match:
         - 'Aria recovery failed. Please run aria_chk -r on all Aria tables: No space left on device'
   - match: "Can't open and lock privilege tables: Table 'mysql.{table}' doesn't exist"
@@ -64,9 +70,10 @@ rules:
     meaning: 'The system tables are missing: the first start was interrupted, or a wrong or half-empty folder is mounted.'
     fix: >-
       Look into the volume first. If the first start was interrupted, mount a new volume: the image initialises only a
-      folder that has no mysql folder in it. If it holds data of yours, copy it, give the copy the mysql folder of a new
-      server of the same version, and dump your databases from there. Only if that fails, restore a backup; changes
-      since the backup are lost.
+      folder that has no mysql folder in it. If it holds data of yours, stop the server and copy it, give the copy the
+      mysql folder of a new server of the same version, and dump your databases from there. The dump lacks accounts and
+      stored routines, and may lack rows: compare it with your latest backup. Only if that is more complete, restore the
+      backup; changes since the backup are lost.
     replaces-data: true
     source: AzuraCast/AzuraCast#6307; docker-library/docs mariadb/content.md @c4a9ba41
     examples:
@@ -192,9 +199,9 @@ rules:
     object: tc.log
     meaning: The server was not shut down cleanly, and its transaction log is from another version or damaged.
     fix: >-
-      Copy the data folder first. If the image has changed, start the version that ran before, and stop it with a long
-      stop_grace_period until it logs "Shutdown complete". Then upgrade.
-      If it has not changed, follow the line "Crash recovery failed"; that can lose transactions that were still open.
+      Stop the server and copy the data folder. If the image has changed, start the version that ran before, and stop it
+      with a long stop_grace_period until it logs "Shutdown complete". Then upgrade. If it has not changed, follow the
+      line "Crash recovery failed"; that can lose transactions that were still open.
     source: mariadb-corporation/mariadb-docs docker-official-image-frequently-asked-questions.md @97b0d93e
     examples:
       match:
@@ -577,8 +584,9 @@ rules:
     meaning: The table {table} has a definition file, but InnoDB does not know it, as after its files were replaced in part.
     fix: >-
       Stop the server and copy the whole data folder. If you need the table and its .ibd file exists, create the table
-      on a new server and bring that file in with IMPORT TABLESPACE. Only if that fails, restore a complete backup into
-      a new volume, which loses later changes. If you do not need it, move its .frm file out of the data folder.
+      on a new server and bring that file in with IMPORT TABLESPACE, and compare its row count with your latest backup.
+      Only if rows are missing, restore that one table from the backup, which loses its later changes. If you do not
+      need it, move its .frm file out of the data folder.
     source: mariadb-corporation/mariadb-docs innodb-data-dictionary-troubleshooting.md @97b0d93e
     examples:
       match:

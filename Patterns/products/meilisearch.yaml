@@ -33,7 +33,10 @@ rules:
     class: data-damaged
     object: VERSION
     meaning: The file VERSION is empty or missing, usually after a full disk or a wrong mount.
-    fix: Check that the right folder is mounted. If it is, copy it and then restore a backup; changes since the backup are lost.
+    fix: >-
+      Check that the right folder is mounted. If it is, stop the container and copy the folder, then write the exact
+      version that last ran on it, such as 1.12.3, into its file VERSION. Only if that fails, restore a backup; changes
+      since the backup are lost.
     replaces-data: true
     source: meilisearch/meilisearch crates/meilisearch-types/src/versioning.rs @5cb2f2e9
     examples:

@@ -12,7 +12,9 @@ rules:
     class: data-version
     object: '{found}'
     meaning: A newer Memos has written this database.
-    fix: Use the newer image again. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
+    fix: >-
+      Use the newer image again. To downgrade instead, stop the container, copy its whole data folder, and back up any
+      separate database. Then restore the pre-upgrade backup; changes since the backup are lost.
     replaces-data: true
     source: usememos/memos store/migrator.go @76a76292
     examples:

@@ -13,7 +13,10 @@ rules:
     class: data-version
     object: featureCompatibilityVersion
     meaning: The data was last used by a version more than one major release away; the line names the version that was found and those that are supported.
-    fix: Copy the volume and go back to the image of the version that was found. Then upgrade one major version at a time, and after each step run setFeatureCompatibilityVersion with that version. Deleting the volume loses the data.
+    fix: >-
+      Stop the server, copy the volume, and go back to the image of the version that was found. Then upgrade one major
+      version at a time, and after each step run setFeatureCompatibilityVersion with that version. Deleting the volume
+      loses the data.
     source: docker-library/mongo#557; MongoDB manual, Upgrade a Standalone to 6.0
     examples:
       match:
@@ -107,8 +110,15 @@ rules:
     class: path-not-permitted
     object: /data/db
     meaning: The data folder is on a disk where the server may not open its files, as with a folder shared from Windows or macOS.
-    fix: Keep the data in a named volume instead of that folder.
+    fix: >-
+      Keep the data in a named volume instead of that folder. A new volume starts empty, so stop the container and copy
+      any existing files into it.
     source: cve-search/CVE-Search-Docker#37
+    examples:
+      match:
+        - |
+          mongo-1  | WiredTiger.wt: handle-open: open: Operation not permitted
+          mongo-1 exited with code 1
   - match: '"msg":"Authentication failed"'
     class: wrong-credentials
     object: MONGO_INITDB_ROOT_PASSWORD
@@ -119,7 +129,10 @@ rules:
     class: data-damaged
     object: /data/db
     meaning: 'The storage engine hit an unrecoverable error; the lines before say which: a full disk, a damaged file or too many open files.'
-    fix: Read the lines before, and check disk space and owner. Copy the volume before you try any repair or restore a backup; changes since the backup are lost.
+    fix: >-
+      Read the lines before, and check disk space and owner. Stop the server and copy the volume before you try any
+      repair. A member of a replica set can sync from a healthy one. Only if no intact copy is left, restore a backup;
+      changes since the backup are lost.
     replaces-data: true
     source: seen in public reports; MongoDB manual, Recover a Standalone after an Unexpected Shutdown
     examples:

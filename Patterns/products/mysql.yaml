@@ -76,8 +76,9 @@ rules:
     object: ib_logfile0
     meaning: The first start was interrupted, or the log files were deleted after a crash.
     fix: >-
-      Copy the data folder. Start the server on the copy with --innodb-force-recovery=6, load a dump of it into a new
-      volume, and check the newest rows. Only if that fails, restore a backup; changes since the backup are lost.
+      Stop the server and copy the data folder. Start it on the copy with --innodb-force-recovery=6, and load a dump of
+      that into a new volume. This can lose rows without an error, so compare each table's row count with your latest
+      backup. Only if the backup is more complete, restore it; changes since the backup are lost.
     replaces-data: true
     source: seen in public reports; MySQL 9.5 manual, InnoDB Recovery
     examples:
@@ -132,8 +133,15 @@ rules:
     class: data-locked
     object: ibdata1
     meaning: Another mysqld has the data folder open, usually a second container on the same volume or the old one that is still shutting down.
-    fix: Let only one container use the volume; wait for the old one to end. On network shares without locks use a local volume.
+    fix: >-
+      Let only one container use the volume; wait for the old one to end. On network shares without locks stop the
+      server and copy the data to a local volume.
     source: mailcow/mailcow-dockerized#3057
+    examples:
+      match:
+        - |
+          mysql-1  | Unable to lock ./ibdata1 error: 11
+          mysql-1 exited with code 1
   - match: "Different lower_case_table_names settings for server ('{new}') and data dictionary ('{old}')."
     class: setting-invalid
     object: lower_case_table_names
@@ -233,7 +241,9 @@ rules:
   - match: 'Table ''mysql.plugin'' doesn''t exist'
     class: data-damaged
     meaning: The system tables are missing, because the first start was interrupted or another server wrote the data.
-    fix: 'Look for an earlier error in the log of the first start, and check that the image is the product and version that wrote the volume. Copy the volume before any repair.'
+    fix: >-
+      Look for an earlier error in the log of the first start, and check that the image is the product and version that
+      wrote the volume. Stop the server and copy the volume before any repair.
     examples:
       match:
         - 'mysqld: Table ''mysql.plugin'' doesn''t exist'
@@ -303,8 +313,9 @@ rules:
     object: mysql_native_password
     meaning: An account cannot log in, because its login method is off in MySQL 8.4 and removed in MySQL 9.
     fix: >-
-      Copy the data folder first. Then move the account to caching_sha2_password with ALTER USER. If no administrator
-      can log in, put that statement into a mounted file, and start the server once with --init-file and its path.
+      Stop the server and copy the data folder first. Then move the account to caching_sha2_password with ALTER USER. If
+      no administrator can log in, put that statement into a mounted file, and start the server once with --init-file
+      and its path.
     versions: ">=8.4"
     source: ssl/ezXSS#186; MySQL 8.4 manual, What Is New in MySQL 8.4
     examples:
@@ -343,9 +354,9 @@ rules:
     meaning: >-
       The upgrade stopped at a routine, trigger or event whose SQL the new version rejects, such as GROUP BY with DESC.
     fix: >-
-      Copy the data folder, and start the former version on the copy. There, correct the definition that the line names.
-      Stop it cleanly, and upgrade the copy. Only if the former version does not start, restore a backup; changes since
-      the backup are lost.
+      Stop the server, copy the data folder, and start the former version on the copy. There, correct the definition
+      that the line names. Stop it cleanly, and upgrade the copy. Only if the former version does not start, restore a
+      backup; changes since the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: >-
@@ -361,9 +372,9 @@ rules:
     class: data-version
     meaning: The former version left an XA transaction that is neither committed nor rolled back.
     fix: >-
-      Copy the data folder, and start the former version on the copy. There, commit or roll back each transaction that
-      XA RECOVER lists. Load a dump of it into a new volume, since the failed upgrade has damaged the folder. Only if
-      that fails, restore a backup; changes since the backup are lost.
+      Stop the server, copy the data folder, and start the former version on the copy. There, commit or roll back each
+      transaction that XA RECOVER lists. Load a dump of it into a new volume, since the failed upgrade has damaged the
+      folder. Only if that fails, restore a backup; changes since the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: Cloud SQL for MySQL manual, Troubleshooting in-place major version upgrade to MySQL 8.0
@@ -377,9 +388,10 @@ rules:
     object: '{table}'
     meaning: With lower_case_table_names=1, the upgrade to MySQL 8.0 accepts only table names in lower case.
     fix: >-
-      Copy the data folder, and start the former version on the copy. There, rename such tables to lower case. Stop it
-      cleanly, and upgrade the copy. Only if the former version does not start, restore a backup; changes since the
-      backup are lost.
+      Stop the server, copy the data folder, and start the former version on the copy with --lower-case-table-names=0,
+      without which it cannot find these tables. There, give them lower-case names with RENAME TABLE, in a database
+      whose name is in lower case too. Stop it cleanly, and upgrade the copy with the setting at 1 again. Only if the
+      former version does not start, restore a backup; changes since the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: Cloud SQL for MySQL manual, Troubleshooting in-place major version upgrade to MySQL 8.0
@@ -392,9 +404,9 @@ rules:
     class: data-version
     meaning: A partitioned table uses an engine such as MyISAM, which cannot have partitions since MySQL 8.0.
     fix: >-
-      Copy the data folder, and start the former version on the copy. There, convert the partitioned tables with ALTER
-      TABLE and ENGINE=InnoDB. Stop it cleanly, and upgrade the copy. Only if the former version does not start, restore
-      a backup; changes since the backup are lost.
+      Stop the server, copy the data folder, and start the former version on the copy. There, convert the partitioned
+      tables with ALTER TABLE and ENGINE=InnoDB. Stop it cleanly, and upgrade the copy. Only if the former version does
+      not start, restore a backup; changes since the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: >-
@@ -410,9 +422,9 @@ rules:
     object: '{table}'
     meaning: The upgrade stopped at a table whose partitions are in a shared tablespace.
     fix: >-
-      Copy the data folder, and start the former version on the copy. There, move each partition to a file-per-table
-      tablespace. Stop it cleanly, and upgrade the copy. Only if the former version does not start, restore a backup;
-      changes since the backup are lost.
+      Stop the server, copy the data folder, and start the former version on the copy. There, move each partition to a
+      file-per-table tablespace. Stop it cleanly, and upgrade the copy. Only if the former version does not start,
+      restore a backup; changes since the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: mysql/mysql-server share/messages_to_error_log.txt @01388acc
@@ -427,9 +439,9 @@ rules:
     class: data-version
     meaning: The upgrade stopped at a table whose definition differs between its .frm file and InnoDB's dictionary.
     fix: >-
-      Copy the data folder, and start the former version on the copy. There, dump and reload the table. Stop it cleanly,
-      and upgrade the copy. Only if the former version does not start, restore a backup; changes since the backup are
-      lost.
+      Stop the server, copy the data folder, and start the former version on the copy. There, dump and reload the table.
+      Stop it cleanly, and upgrade the copy. Only if the former version does not start, restore a backup; changes since
+      the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: Cloud SQL for MySQL manual, Troubleshooting in-place major version upgrade to MySQL 8.0
@@ -444,9 +456,9 @@ rules:
     object: '{name}'
     meaning: The upgrade stopped at a foreign key whose name has more than 64 characters.
     fix: >-
-      Copy the data folder, and start the former version on the copy. There, recreate the foreign key with a shorter
-      name. Stop it cleanly, and upgrade the copy. Only if the former version does not start, restore a backup; changes
-      since the backup are lost.
+      Stop the server, copy the data folder, and start the former version on the copy. There, recreate the foreign key
+      with a shorter name. Stop it cleanly, and upgrade the copy. Only if the former version does not start, restore a
+      backup; changes since the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: Cloud SQL for MySQL manual, Troubleshooting in-place major version upgrade to MySQL 8.0
@@ -459,8 +471,9 @@ rules:
     class: data-version
     meaning: An earlier upgrade of this data folder did not finish.
     fix: >-
-      Copy the data folder. On the copy, start the version that began the earlier upgrade, without --upgrade=MINIMAL,
-      and let it finish. Then upgrade the copy. Only if that fails, restore a backup; changes since the backup are lost.
+      Stop the server and copy the data folder. On the copy, start the version that began the earlier upgrade, without
+      --upgrade=MINIMAL, and let it finish. Then upgrade the copy. Only if that fails, restore a backup; changes since
+      the backup are lost.
     replaces-data: true
     versions: ">=8.0"
     source: bitnami/containers#74344; MySQL 8.0 manual, Before You Begin, and Preparing Your Installation for Upgrade
@@ -548,8 +561,8 @@ rules:
       - 'mysqld got signal {signal:int} '
       - 'mariadbd got signal {signal:int} '
     check: >-
-      Read the lines before this one, and the query that the crash report names. Copy the data folder if the server
-      crashes at each start.
+      Read the lines before this one, and the query that the crash report names. If the server crashes at each start,
+      stop it and copy the data folder.
     source: 'mysql/mysql-server share/messages_to_error_log.txt'
     examples:
       match:

@@ -12,8 +12,15 @@ rules:
       - 'DB schema outdated, run `nakama migrate up`'
     object: nakama migrate up
     meaning: The tables of the database are missing or older than this version.
-    fix: Start it with a command that runs /nakama/nakama migrate up with the same --database.address before the server; copy the database first.
+    fix: >-
+      Start it with a command that runs /nakama/nakama migrate up with the same --database.address before the server;
+      back up the database first.
     source: heroiclabs/nakama server/db.go @73ad9c15
+    examples:
+      match:
+        - |
+          nakama-1  | Database schema not found, run `nakama migrate up`
+          nakama-1 exited with code 1
   - match: 'Error pinging database{cause}'
     class: connection-refused
     object: '--database.address'

@@ -14,7 +14,9 @@ rules:
     class: path-not-permitted
     object: '{path}'
     meaning: A folder cannot be read or written by the user netdata.
-    fix: Make uid 201 the owner of the mounted folder, or use a named volume.
+    fix: >-
+      Make uid 201 the owner of the mounted folder, or use a named volume. A new volume starts empty, so stop the
+      container and copy any existing files into it.
     source: netdata/netdata src/daemon/environment.c @04b1cf54
     examples:
       match:

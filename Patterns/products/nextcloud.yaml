@@ -114,8 +114,9 @@ rules:
     meaning: The code is older than the data, or more than one major version ahead of it.
     fix: >-
       Compare the image with the version in config.php. If the image is older, use the newer one again. If a major
-      version was skipped, copy the present files and database, restore the backup from before the update, and upgrade
-      one major version at a time; changes since the backup are lost.
+      version was skipped, the update has changed only the program's files, so keep the database and the data. Stop the
+      container and copy its volume. Replace version.php in it with /usr/src/nextcloud/version.php of the former image,
+      since no older image starts otherwise. Then upgrade one major version at a time, and turn maintenance mode off.
     source: nextcloud/docker docker-entrypoint.sh @4de1eed6; the wording is from the updater of nextcloud/server
     examples:
       match:

@@ -28,7 +28,10 @@ rules:
     class: data-damaged
     object: '{path}'
     meaning: 'The old OrientDB store cannot be opened: wrong owner, or damage after a hard stop.'
-    fix: Check that the user of the container may write to {path}. If it may, copy the volume and restore a backup of the database; changes since the backup are lost.
+    fix: >-
+      Check that the user of the container may write to {path}, and that no other container uses it. Only if neither is
+      the cause, stop the container, copy the volume and restore a backup of the database; changes since the backup are
+      lost.
     versions: "<3.71"
     replaces-data: true
     source: sonatype/docker-nexus#96

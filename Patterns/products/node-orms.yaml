@@ -35,7 +35,9 @@ rules:
     class: data-version
     object: '{name}'
     meaning: A TypeORM migration raised an error.
-    fix: Fix the error. If the step was not in a transaction, copy the current database and then restore the backup; changes since the backup are lost.
+    fix: >-
+      Fix the error. If the migration was not in a transaction, back up the database and undo the statements that ran,
+      then run it again.
     replaces-data: true
     source: typeorm/typeorm src/migration/MigrationExecutor.ts @281bfba42
     examples:

@@ -33,7 +33,9 @@ rules:
     class: data-version
     object: cache-file, auth-file
     meaning: A newer ntfy has written this database.
-    fix: Use the newer image again. To downgrade instead, copy the current data and then restore the pre-upgrade backup; changes since the backup are lost.
+    fix: >-
+      Use the newer image again. To downgrade instead, stop the container and copy its whole data folder. Then restore
+      the pre-upgrade backup; changes since the backup are lost.
     replaces-data: true
     source: binwiederhier/ntfy server/message_cache.go @81a486ad
     examples:

@@ -15,7 +15,9 @@ rules:
     class: setting-invalid
     object: SECRET_KEY
     meaning: The key has the wrong format.
-    fix: Generate one with openssl rand -hex 32 and keep it; another key makes stored data unreadable.
+    fix: >-
+      If Outline has data, use the old key: another one makes it unreadable. For a new installation, generate one with
+      openssl rand -hex 32 and keep it.
     source: outline/outline server/env.ts @d77dcdf853
     examples:
       match:
@@ -59,7 +61,9 @@ rules:
     class: data-version
     object: postgres
     meaning: The migrations could not be checked or run.
-    fix: Read the error below it. If a step was interrupted, copy the current database and then restore the backup; changes since the backup are lost.
+    fix: >-
+      Back up the database, fix the error below this line, and start again. Only if the migration still fails, restore
+      the backup from before the upgrade; changes since the backup are lost.
     replaces-data: true
     source: outline/outline server/utils/startup.ts @d77dcdf853
     examples:

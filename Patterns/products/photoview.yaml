@@ -21,7 +21,9 @@ rules:
   - match: 'Could not migrate database: {cause}'
     class: data-version
     meaning: The schema cannot be migrated to this version.
-    fix: Copy the current database first. Then fix the error in the line, or restore a backup with the earlier image; changes since the backup are lost.
+    fix: >-
+      Back up the database; for SQLite, stop the container and copy its whole folder. Then fix the error in the line.
+      Only if the migration still fails, restore a backup with the earlier image; changes since the backup are lost.
     replaces-data: true
     source: photoview/photoview api/server.go @91cbeb41
     examples:

@@ -47,7 +47,9 @@ rules:
     class: setting-invalid
     object: pihole.toml
     meaning: The settings file is damaged.
-    fix: Copy the file first. Then correct the line, or restore a backup; changes since the backup are lost.
+    fix: >-
+      Copy the file, then correct the line. Only if that fails, restore this one file from a backup; its later changes
+      are lost.
     replaces-data: true
     source: pi-hole/FTL src/config/toml_reader.c @8d1add8d
     examples:

@@ -11,8 +11,15 @@ rules:
     class: setting-missing
     object: ENCRYPTION_KEY
     meaning: The key that protects secrets in the database is not set or is too short.
-    fix: Set ENCRYPTION_KEY to the output of openssl rand -base64 32 and keep it; for an existing database set the key that it had.
+    fix: >-
+      For an existing database, set ENCRYPTION_KEY to the old key. Otherwise set it to the output of openssl rand
+      -base64 32 and keep it.
     source: pocket-id/pocket-id backend/internal/common/env_config.go @d258d952
+    examples:
+      match:
+        - |
+          pocket-id-1  | ENCRYPTION_KEY must be at least 16 bytes long
+          pocket-id-1 exited with code 1
   - match: "it appears that there's already one instance of Pocket ID running"
     class: data-locked
     meaning: Another container holds the lock in the same database, or one was killed a moment ago.

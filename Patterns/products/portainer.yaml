@@ -12,7 +12,9 @@ rules:
     class: data-version
     object: portainer.db
     meaning: The data was used by a newer version.
-    fix: Use the newer image tag again. To downgrade instead, copy /data and then restore a backup from /data/backups; changes since the backup are lost.
+    fix: >-
+      Use the newer image tag again. To downgrade instead, stop the container and copy /data. Then restore a backup from
+      /data/backups; changes since the backup are lost.
     replaces-data: true
     source: portainer/portainer api/cmd/portainer/main.go @cc751674
     examples:
@@ -33,8 +35,9 @@ rules:
     object: portainer.db
     meaning: The upgrade of the data failed.
     fix: >-
-      Copy /data. Remove the reason that the log names, and start again. Only if the migration still fails, restore the
-      backup from /data/backups and upgrade in smaller steps; changes since the backup are lost.
+      Stop the container and copy /data. Remove the reason that the log names, and start again. Only if the migration
+      still fails, restore the backup from /data/backups and upgrade in smaller steps; changes since the backup are
+      lost.
     replaces-data: true
     source: portainer/portainer api/cmd/portainer/main.go @cc751674
     examples:
@@ -54,7 +57,9 @@ rules:
     class: data-damaged
     object: updating
     meaning: An upgrade was interrupted.
-    fix: Copy /data, then restore the backup; changes since the backup are lost.
+    fix: >-
+      Stop the container and copy /data. Only if no other Portainer is upgrading this data, restore the backup that the
+      upgrade made in /data/backups; changes since the backup are lost.
     replaces-data: true
     source: portainer/portainer api/dataservices/errors/errors.go @cc751674
     examples:

@@ -50,14 +50,28 @@ rules:
     class: path-not-permitted
     object: '{path}'
     meaning: The folder mounted for the data does not let the postgres user change its mode.
-    fix: Use a named volume, or a bind mount on a Unix file system that belongs to the uid of the image.
+    fix: >-
+      Use a named volume, or a bind mount on a Unix file system that belongs to the uid of the image. A new volume
+      starts empty, so stop the container and copy any existing files into it.
     source: orioledb/postgres src/bin/initdb/initdb.c @6aeb4e48
+    examples:
+      match:
+        - |
+          postgres-1  | initdb: error: could not change permissions of directory "/var/lib/postgresql/data": Operation not permitted
+          postgres-1 exited with code 1
   - match: "chown: changing ownership of '{path}': Operation not permitted"
     class: path-not-permitted
     object: '{path}'
     meaning: The folder is on a disk that does not let the container change owners, as with NFS, SMB or NTFS.
-    fix: Keep the data in a named volume instead of that folder.
+    fix: >-
+      Keep the data in a named volume instead of that folder. A new volume starts empty, so stop the container and copy
+      any existing files into it.
     source: docker-library/postgres docker-entrypoint.sh @6edb0a8c
+    examples:
+      match:
+        - |
+          postgres-1  | chown: changing ownership of '/var/lib/postgresql/data': Operation not permitted
+          postgres-1 exited with code 1
   - match: 'could not open file "{path}": Permission denied'
     class: path-not-permitted
     object: '{path}'
@@ -157,8 +171,8 @@ rules:
     object: '{path}'
     meaning: 'The folder has files in it, but PG_VERSION is missing: a copy that was not finished, or the wrong folder.'
     fix: >-
-      Mount the folder that holds PG_VERSION. If only that file is missing, copy the folder, and give the copy the one
-      from base/1. Only if that fails, restore a backup; changes since the backup are lost.
+      Mount the folder that holds PG_VERSION. If only that file is missing, stop the container, copy the folder, and
+      give the copy the one from base/1. Only if that fails, restore a backup; changes since the backup are lost.
     replaces-data: true
     source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48
     examples:
@@ -490,8 +504,15 @@ rules:
         any-program: true
         object: '{path}'
         meaning: The data folder is open to group or others; only 0700 and 0750 are accepted.
-        fix: Set mode 0700 on the folder, or use a named volume where the host file system (Windows, SMB, NTFS) cannot keep modes.
+        fix: >-
+          Set mode 0700 on the folder, or use a named volume where the host file system (Windows, SMB, NTFS) cannot keep
+          modes. A new volume starts empty, so stop the container and copy any existing files into it.
         source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48; docker-library/postgres docker-entrypoint.sh @6edb0a8c
+        examples:
+          match:
+            - |
+              postgres-1  | data directory "/var/lib/postgresql/data" has invalid permissions
+              postgres-1 exited with code 1
       - 'could not create lock file "postmaster.pid": {why}'
       - 'could not open file "{path}postmaster.pid": {why}'
     source: 'postgres/postgres src/backend, and recordings of 14 to 16'

@@ -27,7 +27,9 @@ rules:
   - match: 'Encountered WAL read error, attempting repair'
     class: data-damaged
     meaning: The write-ahead log was truncated by a hard stop; it is repaired by dropping the damaged end.
-    fix: 'No action is needed if "Successfully repaired WAL" follows. Otherwise copy the data folder first: the wal folder holds the newest samples.'
+    fix: >-
+      No action is needed if "Successfully repaired WAL" follows. Otherwise stop Prometheus and copy the data folder
+      first: the wal folder holds the newest samples.
     source: prometheus/prometheus tsdb/db.go @d15adb9a
     examples:
       match:

@@ -44,10 +44,8 @@ rules:
     class: data-damaged
     object: prowlarr.db
     meaning: The database is locked, damaged or from a newer version.
-    fix: >-
-      Keep /config off network shares. If the database is malformed, copy it, and rescue its rows into a new file with
-      sqlite3's .recover, or with .dump after you change its final ROLLBACK to COMMIT. Only if that fails, restore a
-      backup; changes since the backup are lost.
+    fix: Keep /config off network shares. Continue only if the error says that the database is malformed.
+    procedure: sqlite-rescue
     replaces-data: true
     source: Prowlarr/Prowlarr src/NzbDrone.Core/Datastore/DbFactory.cs @0ffcfccf1
     examples:

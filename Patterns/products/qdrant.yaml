@@ -22,8 +22,13 @@ rules:
   - match: 'Resource temporarily unavailable'
     class: data-locked
     meaning: Two containers use the same storage.
-    fix: Give each container its own volume.
+    fix: Give each container its own volume. The old volume has the data, so leave it with the one that wrote it.
     source: bminor/glibc sysdeps/gnu/errlist.h @04e750e7
+    examples:
+      match:
+        - |
+          qdrant-1  | Resource temporarily unavailable
+          qdrant-1 exited with code 1
   - match: "Can't read config."
     class: setting-invalid
     meaning: The configuration or a QDRANT__ variable cannot be read.

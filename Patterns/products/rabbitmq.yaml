@@ -32,8 +32,15 @@ rules:
     class: name-not-resolved
     object: '{host}'
     meaning: The host name of the container cannot be resolved or its port mapper not reached.
-    fix: 'Set hostname: for the service and use the same name in RABBITMQ_NODENAME.'
+    fix: >-
+      Make {host} resolve to this container, for example with `hostname: {host}`. Keep the node's name: another one
+      selects an empty data folder, without the old queues and users.
     source: rabbitmq/rabbitmq-server deps/rabbitmq_prelaunch/src/rabbit_prelaunch_errors.erl @5b09e556
+    examples:
+      match:
+        - |
+          rabbitmq-1  | ERROR: epmd error for host mq: nxdomain (non-existing domain)
+          rabbitmq-1 exited with code 1
   - match: 'failed_to_cluster_with'
     class: cluster-membership
     object: hostname
@@ -44,8 +51,15 @@ rules:
     class: data-locked
     object: '{node}'
     meaning: Another server with the same node name answers, usually with a shared network or a second start inside the container.
-    fix: Run one server per hostname; do not start rabbitmq-server by docker exec.
+    fix: >-
+      Do not start rabbitmq-server by docker exec. Of two servers with one name, rename only the one without data:
+      another name selects an empty data folder.
     source: rabbitmq/rabbitmq-server deps/rabbitmq_prelaunch/src/rabbit_prelaunch_errors.erl @5b09e556
+    examples:
+      match:
+        - |
+          rabbitmq-1  | node with name rabbit is already running on host mq
+          rabbitmq-1 exited with code 1
   - match: 'could not bind to distribution port {port}, it is in use by another node: {node}@{host}'
     class: port-taken
     object: '25672'
@@ -67,8 +81,15 @@ rules:
     class: cluster-membership
     object: '{nodes}'
     meaning: This node was stopped before the others and waits for them, or the container got a new host name so that the old one counts as a lost peer.
-    fix: Start the other nodes first; for a single node set a fixed hostname:.
+    fix: >-
+      Start the other nodes first; for a single node, set hostname: to its old host name, which follows rabbit@ in the
+      name of its data folder. Another name selects an empty folder.
     source: rabbitmq/rabbitmq-server deps/rabbitmq_prelaunch/src/rabbit_prelaunch_errors.erl @5b09e556
+    examples:
+      match:
+        - |
+          rabbitmq-1  | Timeout contacting cluster nodes: [rabbit@mq2].
+          rabbitmq-1 exited with code 1
   - match: 'Error while waiting for Mnesia tables: {cause}'
     class: cluster-membership
     object: mnesia
@@ -236,8 +257,8 @@ rules:
         class: cluster-membership
         any-program: true
     check: >-
-      Run `rabbitmqctl cluster_status` on the other nodes to see whether this one was removed. Copy its data folder
-      before you join it again.
+      Run `rabbitmqctl cluster_status` on the other nodes to see whether this one was removed. Stop it and copy its data
+      folder before you join it again.
     source: 'rabbitmq/rabbitmq-server deps/rabbit/src, and recordings of 3.10'
     examples:
       match:

@@ -49,10 +49,8 @@ rules:
     class: data-damaged
     object: radarr.db
     meaning: The database is locked, damaged or from a newer version; the inner exception says which.
-    fix: >-
-      Keep /config off network shares. If the database is malformed, copy it, and rescue its rows into a new file with
-      sqlite3's .recover, or with .dump after you change its final ROLLBACK to COMMIT. Only if that fails, restore a
-      backup; changes since the backup are lost.
+    fix: Keep /config off network shares. Continue only if the error says that the database is malformed.
+    procedure: sqlite-rescue
     replaces-data: true
     source: Radarr/Radarr src/NzbDrone.Core/Datastore/DbFactory.cs @1b9662d58
     examples:

@@ -20,10 +20,8 @@ rules:
     class: data-damaged
     object: '{file}'
     meaning: The database is damaged, usually on a network disk.
-    fix: >-
-      Stop the container, copy the database, and rescue its rows into a new file with sqlite3's .recover, or with .dump
-      after you change its final ROLLBACK to COMMIT. Only if that fails, restore a backup from /config/Backups; changes
-      since the backup are lost. Keep /config on a local disk.
+    fix: Keep /config on a local disk.
+    procedure: sqlite-rescue
     replaces-data: true
     source: Readarr/Readarr src/NzbDrone.Core/Datastore/DbFactory.cs @4fb62c07
     examples:

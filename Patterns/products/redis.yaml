@@ -77,10 +77,16 @@ rules:
     any-program: true
     object: '{file}'
     meaning: The append-only log has a damaged part, usually after a hard stop or a full disk.
-    fix: Copy the volume, run redis-check-aof --fix on the file in a throw-away container; what follows the damage is lost.
+    fix: >-
+      Stop the server and copy the volume, then run redis-check-aof --fix on the file in a throw-away container. All
+      writes after the damage are lost, so compare the number of keys with your latest snapshot or backup.
     replaces-data: true
     source: redis/redis src/aof.c @4f8cdc2a
     examples:
+      match:
+        - |
+          redis-1  | Bad file format reading the append only file appendonly.aof.1.incr.aof: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>
+          redis-1 exited with code 1
       no-match:
         - 'Bad file format reading the append only file /data/main.db: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>: Permission denied'
   - match: "Can't open or create append-only dir {path}: Permission denied"
@@ -159,10 +165,16 @@ rules:
     class: data-damaged
     object: appendonlydir
     meaning: The last write to the append-only file was truncated.
-    fix: Copy the file, then repair it with redis-check-aof --fix; the last commands can be lost.
+    fix: >-
+      Stop the server and copy the volume, then repair the file with redis-check-aof --fix. It cuts off the end of the
+      file, so compare the size before and after: more than the last commands can be lost.
     replaces-data: true
     source: redis/redis src/aof.c; redis/redis src/redis-check-aof.c @4f8cdc2a
     examples:
+      match:
+        - |
+          redis-1  | Unexpected end of file reading the append only file
+          redis-1 exited with code 1
       no-match:
         - 'Unexpected end of file reading the append only file: Permission denied'
   - match: "Can't open the log file"

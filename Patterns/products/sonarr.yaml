@@ -70,9 +70,9 @@ rules:
     object: sonarr.db
     meaning: The database cannot be opened or migrated; the inner exception says whether it is locked, damaged or from a newer version.
     fix: >-
-      Stop every other process that uses the file, and keep it off network shares. If it is malformed, copy it, and
-      rescue its rows into a new file with sqlite3's .recover, or with .dump after you change its final ROLLBACK to
-      COMMIT. Only if that fails, restore a backup; changes since the backup are lost.
+      Stop every other process that uses the file, and keep it off network shares. Continue only if the error says that
+      the database is malformed.
+    procedure: sqlite-rescue
     replaces-data: true
     source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/DbFactory.cs @49df353fa
     examples:
@@ -86,10 +86,16 @@ rules:
     class: data-damaged
     object: logs.db
     meaning: Only the log database cannot be opened.
-    fix: Check that /config is writable and has free space. Only if the exception says that logs.db is corrupt, move that file away; it holds old log lines.
+    fix: >-
+      Check that /config is writable and has free space. Only if the exception says that logs.db is corrupt, stop the
+      container and move that file away with its -wal and -shm files; it holds old log lines.
     replaces-data: true
     source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/DbFactory.cs @49df353fa
     examples:
+      match:
+        - |
+          sonarr-1  | Error creating log database
+          sonarr-1 exited with code 1
       no-match:
         - 'Error creating log database: No space left on device'
   - match: 'Postgres MainDbConnectionString is set but LogDbConnectionString is not. Both must be set or neither.'

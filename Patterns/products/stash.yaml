@@ -12,7 +12,9 @@ rules:
   - match: 'schema version {version} is incompatible with required schema version {needed}'
     class: data-version
     meaning: The database was written by a newer version than the one of this image.
-    fix: Go back to the newer image. To downgrade instead, copy stash-go.sqlite and then restore its pre-upgrade backup; changes since the backup are lost.
+    fix: >-
+      Go back to the newer image. To downgrade instead, stop the container, copy stash-go.sqlite with its -wal file and
+      move both away, then restore its pre-upgrade backup; changes since the backup are lost.
     replaces-data: true
     source: stashapp/stash pkg/sqlite/database.go @cf3489ef
     examples:

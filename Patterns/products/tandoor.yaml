@@ -27,5 +27,10 @@ rules:
     class: path-not-permitted
     object: '/opt/recipes/mediafiles'
     meaning: The media folder is on a file system where permissions cannot be changed, or belongs to another user.
-    fix: Use a folder on a local disk or a named volume for /opt/recipes/mediafiles.
+    fix: Use a folder on a local disk or a named volume for /opt/recipes/mediafiles, and copy the existing files there.
     source: TandoorRecipes/recipes boot.sh @d206eddb
+    examples:
+      match:
+        - |
+          tandoor-1  | chmod: /opt/recipes/mediafiles: Operation not permitted
+          tandoor-1 exited with code 1

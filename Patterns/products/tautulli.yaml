@@ -27,9 +27,8 @@ rules:
     object: tautulli.db
     meaning: 'The database cannot be opened: damaged, or on a network disk.'
     fix: >-
-      Check that /config is writable and has free space. Only if the line says that the database is malformed, copy it,
-      and rescue its rows into a new file with sqlite3's .recover, or with .dump after you change its final ROLLBACK to
-      COMMIT. Only if that fails, restore a backup; changes since the backup are lost.
+      Check that /config is writable and has free space. Continue only if the error says that the database is malformed.
+    procedure: sqlite-rescue
     replaces-data: true
     source: Tautulli/Tautulli plexpy/__init__.py @c7153deb
     examples:

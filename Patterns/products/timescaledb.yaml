@@ -12,8 +12,13 @@ rules:
     class: module-missing
     object: shared_preload_libraries
     meaning: The library is not loaded at the start, usually with a postgresql.conf of your own.
-    fix: "Add shared_preload_libraries = 'timescaledb' and start the server again."
+    fix: Add timescaledb to shared_preload_libraries, keep the libraries that are there, and start the server again.
     source: timescale/timescaledb src/extension_utils.c @4bf70ffa
+    examples:
+      match:
+        - |
+          timescaledb-1  | extension "timescaledb" must be preloaded
+          timescaledb-1 exited with code 1
   - match: 'could not access file "$libdir/timescaledb-{version}": No such file or directory'
     class: file-missing
     object: '$libdir/timescaledb-{version}'

@@ -12,7 +12,7 @@ rules:
     object: '{file}'
     mode: go-rwx
     meaning: The certificate file is readable by other users; the resolver is skipped and the default certificate is served.
-    fix: Run chmod 600 acme.json, or keep the file in a named volume; Windows mounts do not preserve file modes.
+    fix: Run chmod 600 acme.json, or copy the file into a named volume; Windows mounts do not preserve file modes.
     source: traefik/traefik pkg/provider/acme/local_store_unix.go @fd5a576d
     examples:
       match:

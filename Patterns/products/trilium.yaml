@@ -14,13 +14,21 @@ rules:
     class: data-version
     object: document.db
     meaning: The database is too old to upgrade in a single step.
-    fix: Start the image 0.60.4 once with a copy of the data, then this one.
+    fix: Stop the container and copy the data folder. Start the image 0.60.4 once on the copy, then this one.
     source: TriliumNext/Notes translations/en/server.json @841fddb2
+    examples:
+      match:
+        - |
+          trilium-1  | Direct migration from your current version is not supported. Please upgrade to the latest v0.60.4 first
+          trilium-1 exited with code 1
   - match: 'Error during migration to version {version}: {cause}'
     class: data-damaged
     object: document.db
     meaning: The upgrade of the database failed.
-    fix: Fix the reason in the line, and start again. If the migration keeps failing, copy the current database, then restore the one in the backup folder and use the earlier image; changes since the backup are lost.
+    fix: >-
+      Fix the reason in the line, and start again. Only if the migration keeps failing, stop the container and copy its
+      whole data folder. Then move document.db away with its -wal and -shm files, restore the one in the backup folder,
+      and use the earlier image; changes since the backup are lost.
     replaces-data: true
     source: TriliumNext/Notes translations/en/server.json @841fddb2
     examples:

@@ -11,9 +11,9 @@ rules:
     object: /app/data/kuma.db
     meaning: The database cannot be opened; the text tells whether it is permissions, a lock or damage.
     fix: >-
-      Keep /app/data on a local disk, not on NFS, and make the correct user its owner. If the database is malformed,
-      copy it, and rescue its rows into a new file with sqlite3's .recover, or with .dump after you change its final
-      ROLLBACK to COMMIT. Only if that fails, restore a backup; changes since the backup are lost.
+      Keep /app/data on a local disk, not on NFS, and make the correct user its owner. Continue only if the error says
+      that the database is malformed.
+    procedure: sqlite-rescue
     replaces-data: true
     source: louislam/uptime-kuma server/server.js @6398a9581
     examples:
@@ -34,8 +34,8 @@ rules:
     object: kuma.db
     meaning: A schema migration failed.
     fix: >-
-      Copy the data folder. Remove the reason that the log names, and start again. Only if the migration still fails,
-      restore its backup with the old version; changes since the backup are lost.
+      Stop the container and copy the data folder. Remove the reason that the log names, and start again. Only if the
+      migration still fails, restore its backup with the old version; changes since the backup are lost.
     replaces-data: true
     source: louislam/uptime-kuma server/database.js @6398a9581
     examples:
@@ -89,9 +89,9 @@ rules:
     class: data-version
     meaning: The migration from version 1 to 2 was interrupted, or another container is still running it.
     fix: >-
-      If another container uses this data folder, let it finish. Otherwise copy the data folder, then restore its backup
-      from before the upgrade; changes since the backup are lost. Start version 2 again and do not stop it: the
-      migration can take hours.
+      If another container uses this data folder, let it finish. Only if none does, stop the container and copy the data
+      folder, then restore its backup from before the upgrade; changes since the backup are lost. Start version 2 again
+      and do not stop it: the migration can take hours.
     replaces-data: true
     versions: ">=2"
     source: louislam/uptime-kuma-wiki Migration-From-v1-To-v2.md @f01c23b; the wording is from its source code

@@ -21,7 +21,9 @@ rules:
     class: path-not-permitted
     object: '-storageDataPath'
     meaning: The data folder cannot be written.
-    fix: Mount a folder that the container's user can write to, and set -storageDataPath to it.
+    fix: >-
+      Mount a folder that the container's user can write to, and set -storageDataPath to it. If logs are stored already,
+      keep their folder and correct its owner: another one starts empty.
     source: VictoriaMetrics/VictoriaLogs vendor/github.com/VictoriaMetrics/VictoriaMetrics/lib/fs @7c0626e0
     examples:
       match:
@@ -38,7 +40,9 @@ rules:
     class: data-damaged
     object: '{path}'
     meaning: Part of one day's data was lost.
-    fix: Copy that day's folder, then restore it from a backup; logs added to it since the backup are lost.
+    fix: >-
+      Stop the container and copy that day's folder. If its indexdb was moved or is on another mount, put it back. Only
+      if it is gone, restore that day from a backup; logs added to it since the backup are lost.
     replaces-data: true
     source: VictoriaMetrics/VictoriaLogs lib/logstorage/partition.go @7c0626e0
     examples:

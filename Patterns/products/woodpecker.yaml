@@ -85,9 +85,9 @@ rules:
     class: data-version
     meaning: The schema could not be brought up to date.
     fix: >-
-      Copy the database. Remove the reason that the log names, and start again. Only if the migration still fails,
-      restore the backup from before the upgrade, and go through the major versions in order; changes since the backup
-      are lost.
+      Stop the server and back up its database; for SQLite, copy the whole data folder. Remove the reason that the log
+      names, and start again. Only if the migration still fails, restore the backup from before the upgrade, and go
+      through the major versions in order; changes since the backup are lost.
     replaces-data: true
     source: woodpecker-ci/woodpecker cmd/server/setup.go @a4cb541b8
     examples:

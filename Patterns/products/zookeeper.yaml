@@ -22,7 +22,9 @@ rules:
   - match: 'No snapshot found, but there are log entries. Something is broken!'
     class: data-damaged
     meaning: 'There are transaction logs but no snapshot. Either one of the two volumes was lost, or the data comes from a 3.4 server that never wrote a snapshot.'
-    fix: Copy /data and /datalog first, and mount both from the same server. Only for an upgrade from 3.4, set snapshot.trust.empty=true for one start; if a snapshot was lost, this starts the server with incomplete data.
+    fix: >-
+      Stop the server, copy /data and /datalog, and mount both from the same server. Only for an upgrade from 3.4, set
+      snapshot.trust.empty=true for one start; if a snapshot was lost, this starts the server with incomplete data.
     versions: ">=3.5"
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence/FileTxnSnapLog.java @53a78e36
     examples:
@@ -34,7 +36,10 @@ rules:
     class: data-damaged
     any-program: true
     meaning: The stored data tree cannot be read, usually after the disk filled up.
-    fix: 'Read the exception after this line: wrong file ownership or a full disk also causes this error. Copy /data and /datalog before you change anything; if they are damaged, restore a backup, which loses later changes.'
+    fix: >-
+      Read the exception after this line: wrong file ownership or a full disk also causes this error. Stop the server
+      and copy /data and /datalog before you change anything. A member of a healthy ensemble can get the data from the
+      others. Only if no intact copy is left, restore a backup, which loses later changes.
     replaces-data: true
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java @53a78e36
     examples:
@@ -75,8 +80,13 @@ rules:
   - match: 'We got a connection request from a server with our own ID.'
     class: cluster-membership
     meaning: Two members have the same id.
-    fix: Give each its own ZOO_MY_ID and its own volume.
+    fix: Give each its own ZOO_MY_ID and its own volume. A server that has data keeps its old id and volume.
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumCnxManager.java @53a78e36
+    examples:
+      match:
+        - |
+          zookeeper-1  | We got a connection request from a server with our own ID.
+          zookeeper-1 exited with code 1
   - match: 'Address unresolved: {host}:{port}'
     class: name-not-resolved
     object: '{host}'
@@ -92,9 +102,16 @@ rules:
   - match: '{command} is not executed because it is not in the whitelist.'
     class: refused-by-policy
     object: 4lw.commands.whitelist
-    meaning: A health check uses ruok, stat or mntr, which are off.
-    fix: 'Set ZOO_4LW_COMMANDS_WHITELIST: ruok,srvr,mntr, or use zkServer.sh status.'
+    meaning: A client sent a four-letter command, such as ruok, stat or mntr, that is not enabled.
+    fix: >-
+      If your own health check or monitoring sends it, add {command} to ZOO_4LW_COMMANDS_WHITELIST. Keep the commands
+      that are there, and srvr, which zkServer.sh status needs.
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/NIOServerCnxn.java @53a78e36
+    examples:
+      match:
+        - |
+          zookeeper-1  | stat is not executed because it is not in the whitelist.
+          zookeeper-1 exited with code 1
   - match: 'ZooKeeperServer not running'
     class: connection-refused
     object: ZooKeeperServer

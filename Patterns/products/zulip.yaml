@@ -25,7 +25,9 @@ rules:
   - match: 'Zulip migration failed with exit code {code}. Exiting.'
     class: data-version
     meaning: The database could not be migrated to this version; the reason is logged above.
-    fix: Back up the current database first. Then fix the error in the traceback, or restore the pre-upgrade backup with the earlier image; changes since the backup are lost.
+    fix: >-
+      Back up the current database first. Then fix the error in the traceback. Only if the migration still fails,
+      restore the pre-upgrade backup with the earlier image; changes since the backup are lost.
     replaces-data: true
     source: zulip/docker-zulip entrypoint.sh @3a592ade
     examples:

@@ -10,5 +10,7 @@ evidence:
 remedy:
   title: 'Back up the data, then repair or restore it'
   steps:
-    - do: 'Copy the data before any repair, since each attempt can lose more. Then repair it, or restore a backup'
+    - do: >-
+        Stop the container and copy its whole data folder before any repair, since each attempt can lose more. Compare the
+        repaired data with your latest backup, and restore only what is damaged
 source: the words that programs use for this kind of fault

@@ -11,7 +11,7 @@ remedy:
   title: 'Run the version that wrote the data, or upgrade it step by step'
   danger: 'An older version may damage data that a newer one has opened. Back up the data first.'
   steps:
-    - do: 'Copy the data, then set the image''s tag back to the version that wrote it'
+    - do: 'Stop the container and copy its data, then set the image''s tag back to the version that wrote it'
     - do: 'Recreate {service}'
       operation: recreate
 source: the words that programs use for this kind of fault

@@ -46,5 +46,7 @@ remedy:
         Without either, start a server of the same version on the copy, with zero_damaged_pages=on. Load the output of
         pg_dumpall into a new volume. If the damaged relation is an index, REINDEX is enough and loses nothing
       unless: [postgres/wal-corrupt]
-    - do: 'Only if that fails, or the rescued data is inconsistent, restore the latest backup into a new volume; later changes are lost'
+    - do: >-
+        A rescue can lose rows without an error, so compare each table's row count with the latest backup. Only if the
+        backup is more complete, restore the affected tables from it, or all of it into a new volume; later changes are lost
 source: 'see the sources of its signatures and checks; for the remedy, postgres/postgres doc/src/sgml/ref/pg_resetwal.sgml, and runs on 15'

@@ -53,4 +53,6 @@ remedy:
       of: redis
       check: '{redis.redis-cli} dbsize'
       expect: 'the number of keys'
+    - do: 'Compare the number of keys with a replica or your latest backup, and use the more complete data'
+      optional: true
 source: 'see the sources of its signatures and checks; for the remedy, redis/redis src/redis-check-aof.c @4f8cdc2a'

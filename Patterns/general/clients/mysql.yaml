@@ -177,7 +177,8 @@ rules:
     title: A MySQL table is marked as crashed
     meaning: A MyISAM or Aria table was not closed cleanly.
     fix: >-
-      Stop the server and copy its data folder. Then start it, and run CHECK TABLE and REPAIR TABLE on that table.
+      Stop the server and copy its data folder. Then start it, and run CHECK TABLE and REPAIR TABLE on that table. The
+      repair drops the rows that it cannot read, so compare the row count with your latest backup.
     replaces-data: true
     examples:
       match:

@@ -163,8 +163,8 @@ rules:
     title: Another connection has locked the SQLite database
     meaning: SQLite allows one writer at a time, and its locks are unreliable on network shares.
     fix: >-
-      Keep the file on a local volume that one container uses. Set a busy timeout and WAL mode, and keep transactions
-      short.
+      Keep the file on a local volume that one container uses; to move it, stop the container and copy its whole folder.
+      Set a busy timeout and WAL mode, and keep transactions short.
     examples:
       match:
         - 'sqlite3.OperationalError: database is locked'
@@ -173,7 +173,9 @@ rules:
     class: data-version
     title: The file is not a readable SQLite database
     meaning: It is a different kind of file, is encrypted, or has a damaged header.
-    fix: Check the path and any encryption key. If both are right, keep a copy of the file and restore a backup; changes since the backup are lost.
+    fix: >-
+      Check the path and any encryption key. Only if both are right, stop the container, copy the file with its -wal and
+      -journal files, and move them all away. Then restore a backup of that file; changes since the backup are lost.
     replaces-data: true
     examples:
       match:
@@ -293,10 +295,7 @@ rules:
     class: data-damaged
     title: The SQLite database is damaged
     meaning: Common causes are a network share, a full disk, or a copy made during a write.
-    fix: >-
-      Stop the service, copy the file with its -wal and -shm files, and rescue its rows into a new file with sqlite3's
-      .recover, or with .dump after you change its final ROLLBACK to COMMIT. Only if that fails, restore a backup;
-      changes since the backup are lost.
+    procedure: sqlite-rescue
     replaces-data: true
     examples:
       match:
@@ -381,10 +380,7 @@ rules:
     class: data-damaged
     title: The SQLite database is damaged
     replaces-data: true
-    fix: >-
-      Stop the container, copy the database file with its -wal file, and rescue its rows into a new file with sqlite3's
-      .recover, or with .dump after you change its final ROLLBACK to COMMIT. Only if that fails, restore a backup;
-      changes since the backup are lost.
+    procedure: sqlite-rescue
     examples:
       match:
         - 'Error: query failed: database disk image is malformed'

@@ -60,7 +60,8 @@ rules:
     meaning: The kernel or the file system of the data folder does not support the driver.
     check: >-
       Run `sudo modprobe overlay` and `df -T /var/lib/docker`. Reboot if the module is missing after a kernel update.
-      Otherwise correct storage-driver in daemon.json. Keep /var/lib/docker, which holds your volumes.
+      Otherwise set storage-driver in daemon.json to the former driver: another one hides the existing images and
+      containers. Keep /var/lib/docker, which holds your volumes.
     examples:
       match:
         - 'failed to start daemon: error initializing graphdriver: driver not supported'

@@ -68,7 +68,9 @@ rules:
     meaning: >-
       Docker from Snap cannot write to most folders outside your home folder. Some hosts also have a read-only root file
       system.
-    fix: Move the folder below your home folder, or use a named volume. `snap list docker` shows whether Docker is a Snap.
+    fix: >-
+      Move the folder below your home folder, or copy its files into a named volume. `snap list docker` shows whether
+      Docker is a Snap.
     examples:
       match:
         - "Error response from daemon: error while creating mount source path '/opt/shop': mkdir /opt/shop: read-only file system"

@@ -107,8 +107,8 @@ rules:
     title: The development files of {name} are missing
     meaning: The build compiles against this library.
     fix: >-
-      Install the -dev package of {name} with apt-get or apk before this step. For example, Debian has libzip-dev, libpng-dev,
-      zlib1g-dev, libicu-dev and libonig-dev.
+      Install the package that has {name}.pc before this step; its name may differ. `apt-file search /{name}.pc` finds
+      it on Debian, and `apk add pc:{name}` installs it on Alpine.
     examples:
       match:
         - "No package 'libzip' found"

@@ -76,8 +76,8 @@ rules:
     title: PHP does not bundle the extension {name}
     meaning: docker-php-ext-install builds only the extensions in PHP's own sources.
     fix: >-
-      Install it with `pecl install {name} && docker-php-ext-enable {name}`, or use a name that the message lists, such as
-      mysqli or pdo_mysql.
+      Use a name that the message lists, such as mysqli or pdo_mysql. If {name} is a package of PECL instead, run `pecl
+      install {name} && docker-php-ext-enable {name}`.
     examples:
       match:
         - 'error: /usr/src/php/ext/redis does not exist'

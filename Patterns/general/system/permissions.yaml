@@ -8,7 +8,7 @@ rules:
       network share.
     fix: >-
       On the host, make the container's user the owner of the mounted folder, and set user: to that uid. If the folder
-      is on a share, copy its data into a named volume.
+      is on a share, stop the service and copy its data into a named volume.
     examples:
       match:
         - |

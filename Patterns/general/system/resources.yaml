@@ -104,8 +104,8 @@ rules:
     title: The file system is damaged
     meaning: The kernel found inconsistent metadata on the disk.
     fix: >-
-      Read `dmesg` on the host, and copy the data to another disk. Then unmount the file system and check it with fsck
-      or xfs_repair.
+      Read `dmesg` on the host, stop the containers, and copy the data to another disk. Then unmount the file system and
+      check it with fsck or xfs_repair.
     replaces-data: true
     examples:
       match:

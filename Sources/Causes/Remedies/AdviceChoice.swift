@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Diagnosis
 import Findings
 import Health
@@ -101,6 +102,9 @@ struct AdviceChoice {
     var steps: [Remedy.Step] = []
     if let fix = rule.fix.map(ProductFix.init) {
       steps.append(isRunnable ? fix.step(scope) : Remedy.Step(fix.sentence(scope)))
+    }
+    for step in rule.procedure.flatMap(Procedure.named)?.steps ?? [] {
+      steps.append(Remedy.Step(step.task, command: step.command))
     }
     if let check = rule.check.map(ProductFix.init) {
       var step = Remedy.Step(check.sentence(scope))

@@ -37,6 +37,13 @@ class Example:
     service: str = ""
 
 
+@functools.cache
+def procedures() -> dict[str, str]:
+    """The first step of each procedure, by its name."""
+    table = pathlib.Path(__file__).parents[3] / "Patterns/tables/procedures.yaml"
+    return {row["name"]: row["fix"] for row in yaml.safe_load(table.read_text())}
+
+
 def examples(file: pathlib.Path) -> Iterator[Example]:
     root = yaml.safe_load(file.read_text())
     if not isinstance(root, dict):
@@ -45,6 +52,8 @@ def examples(file: pathlib.Path) -> Iterator[Example]:
     nested_rules = [item for rule in rules for item in rule.get("match", []) if isinstance(item, dict)]
     for rule in rules + nested_rules:
         advice = tuple(rule[key] for key in ("fix", "check") if key in rule)
+        if "procedure" in rule:
+            advice += (procedures()[rule["procedure"]],)
         logs = rule.get("examples", {}).get("match", []) if advice else []
         logs = [logs] if isinstance(logs, str) else logs
         if "severity" in rule and "meaning" not in rule:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that no advice in the patterns deletes volumes or turns protection off, and that new advice has an example.
+"""Checks that no advice in the patterns loses data or turns protection off, and that new advice has an example.
 
 usage: Tests/EndToEnd/reports/advice_policy.py PATTERNS
 
@@ -46,7 +46,30 @@ REPLACING = any_of(
     r"--fix\b|repair table|\.recover\b|\bfsck\b|aria_chk|do what the line says|then delete it",
     r"move (it|that|its|the)\b[^.;]* (away|aside)",
 )
-RESTORING = any_of(r"\brestore (?!folder|the (\w+ )?(encryption )?key|the empty file)[^.;]*backup|backup in its place")
+RESTORING = any_of(
+    r"\brestore (?!folder|the (\w+ )?(encryption )?key|the empty file)[^.;]*(backup|snapshot)|backup in its place"
+)
+LAST_RESORT = any_of(r"\bonly (if|otherwise)\b|\bto downgrade instead\b")
+COPYING_DATABASE = any_of(r"\bcopy (of )?((the|its) )?(current |present )?(database\b(?!'s)|\S+\.(db|sqlite3?)\b)")
+COPYING_DATA = any_of(
+    r"(?<!not )\bcopy (of )?(the|its) (\w+ )?(volumes?|data(?! out)|(data|config|commitlog) folders?)\b",
+    r"\bcopy the folder[,.]",
+    r"(?<!not )\bcopy (of )?/(data|config)\b(?! out)",
+)
+LOSSY_RESCUE = any_of(
+    r"\.recover\b|\.dump\b|force.recovery|pg_resetwal|zero_damaged_pages|repair table|aria_chk|import tablespace",
+    r"check-aof[^.;]*--fix|--repair\b|elasticsearch-shard|dump your databases",
+)
+RENAMING = any_of(
+    r"\b(set|use|give|change)\b[^.;]*(\bhostname:(?! \w+\.example)|per hostname|RABBITMQ_NODENAME)",
+    r"\b(use|keep|give)\b[^.;]*\b(a named|a local|its own) volume|correct storage-driver",
+)
+KEEPS_DATA = any_of(r"\b(copy|old|former|at first|empty|hides)\b")
+INSTALLING = any_of(r"\b(install|require|apk add)( -\S+| the -dev package of)* [\w-]*\{(?P<name>[\w-]+)\}")
+ADDING_DEPENDENCY = any_of(r"\badd \{(?P<name>[\w-]+)\} to (the )?(requirements|package\.json|Gemfile)")
+FIXED_LIST = re.compile(r"\b[A-Z][A-Z0-9_]+(: |=)\w+(,\w+)+")
+NEW_KEY = any_of(r"\b(set|generate|add|makes)\b[^.;]*(openssl rand|random-uuid|random string)|ENCRYPTION_KEY with")
+STORED_KEY = any_of(r"encryption.key|CLUSTER_ID|APP_KEY|unreadable")
 SYSTEM_ERROR = any_of(r"permission denied|no space left")
 DECISION = any_of(r"decide whether to .*: that \w+")
 WARNING = any_of(r"\b(do not|never) [^;]*")
@@ -107,7 +130,8 @@ def lacks_example(rule: dict[str, Any]) -> bool:
     >>> lacks_example({"match": "a", "fix": "b", "examples": {"match": ["a"]}})
     False
     """
-    return "match" in rule and ("fix" in rule or "check" in rule) and not rule.get("examples", {}).get("match")
+    has_advice = any(key in rule for key in ("fix", "check", "procedure"))
+    return "match" in rule and has_advice and not rule.get("examples", {}).get("match")
 
 
 def lacks_guard(rule: dict[str, Any]) -> bool:
@@ -126,19 +150,21 @@ def lacks_guard(rule: dict[str, Any]) -> bool:
         return False
     if rule.get("replaces-data"):
         return not any(SYSTEM_ERROR.search(line) for line in rule.get("examples", {}).get("no-match", []))
+    if "procedure" in rule:
+        return True
     # Without a fix of its own, a rule has that of its class.
     return bool(REPLACING.search(rule["fix"])) if "fix" in rule else rule.get("class") == "data-damaged"
 
 
 def gives_up_data(fix: str) -> bool:
-    """Whether advice restores a backup without keeping the present data first, or without saying what that costs.
+    """Whether advice restores a backup without keeping the present data first, or where less might do.
 
     >>> gives_up_data("Restore a backup; changes since the backup are lost.")
     True
     >>> gives_up_data("Copy the folder, then restore a backup.")
     True
     >>> gives_up_data("Copy the folder, then restore a backup; changes since the backup are lost.")
-    False
+    True
     >>> gives_up_data("Copy the file, and correct it. Only if that fails, restore a backup.")
     False
     >>> gives_up_data("Download it again, or restore it from a backup.")
@@ -149,8 +175,134 @@ def gives_up_data(fix: str) -> bool:
         return False
     before = fix[: restore.start()].lower()
     is_kept = "copy" in before or "back up" in before
-    is_last_resort = "only if" in before or re.search(r"\blos(t|es)\b", fix) is not None
-    return "download" not in before and not (is_kept and is_last_resort)
+    return "download" not in before and not (is_kept and LAST_RESORT.search(before))
+
+
+def copies_part_of_database(advice: str) -> bool:
+    """Whether advice copies a database as one file, which lacks what is still in its journal.
+
+    >>> copies_part_of_database("Stop it, and copy grafana.db.")
+    True
+    >>> copies_part_of_database("Copy the current database first.")
+    True
+    >>> copies_part_of_database("Stop it, and copy grafana.db with its -wal file.")
+    False
+    >>> copies_part_of_database("Back up the database first.")
+    False
+    """
+    return bool(COPYING_DATABASE.search(advice)) and "-wal" not in advice
+
+
+def copies_data_in_use(advice: str) -> bool:
+    """Whether advice copies data without a stop; even a server that keeps crashing writes at each start.
+
+    >>> copies_data_in_use("Copy the data folder, then stop the server.")
+    True
+    >>> copies_data_in_use("Stop the server, and copy the data folder.")
+    False
+    >>> copies_data_in_use("Copy the whole key.")
+    False
+    """
+    copy = COPYING_DATA.search(advice)
+    return copy is not None and "stop" not in advice[: copy.start()].lower()
+
+
+def loses_silently(advice: str) -> bool:
+    """Whether advice uses a tool that drops what it cannot read, and does not compare the result.
+
+    >>> loses_silently("Run REPAIR TABLE. Only if that fails, restore a backup.")
+    True
+    >>> loses_silently("Run REPAIR TABLE, and compare the row count with your latest backup.")
+    False
+    """
+    return bool(LOSSY_RESCUE.search(advice)) and "compare" not in advice.lower()
+
+
+def hides_data(advice: str) -> bool:
+    """Whether advice changes a name or a mount that selects the data, and says nothing of the present data.
+
+    >>> hides_data("Set hostname: for the service.")
+    True
+    >>> hides_data("Keep the data in a named volume instead.")
+    True
+    >>> hides_data("Set hostname: to the old name.")
+    False
+    >>> hides_data("Use a named volume, and copy any data into it.")
+    False
+    """
+    return bool(RENAMING.search(advice)) and not KEEPS_DATA.search(advice)
+
+
+def replaces_key(advice: str) -> bool:
+    """Whether advice makes a new key or id, although stored data may depend on the former one.
+
+    >>> replaces_key("Set ENCRYPTION_KEY to the result of `openssl rand -hex 16`.")
+    True
+    >>> replaces_key("If there is data, use the old ENCRYPTION_KEY. Otherwise set it with `openssl rand -hex 16`.")
+    False
+    >>> replaces_key("Set JWT_SECRET to a long random string.")
+    False
+    """
+    return bool(NEW_KEY.search(advice) and STORED_KEY.search(advice)) and not re.search(r"\b(old|stored one)\b", advice)
+
+
+def guesses_package(advice: str, templates: str) -> bool:
+    """Whether advice installs a name that the message gives for a file or a module, and not for a package.
+
+    >>> guesses_package("Run `tlmgr install {name}`.", "File `{name}.sty' not found")
+    True
+    >>> guesses_package("Add {module} to requirements.txt.", "No module named '{module}'")
+    True
+    >>> guesses_package("Run `apt-get install -y {name}`.", "Unable to locate package {name:word}")
+    False
+    >>> guesses_package("Install the package that has {name}.sty.", "File `{name}.sty' not found")
+    False
+    """
+    names = [found["name"] for pattern in (INSTALLING, ADDING_DEPENDENCY) for found in pattern.finditer(advice)]
+    return any(not re.search(rf"(package |ext[-/]|exec: \W)\{{{name}\b", templates) for name in names)
+
+
+def omits_refused_item(advice: str, templates: str) -> bool:
+    """Whether advice answers the refusal of some item with a fixed list, which may lack it and replaces the user's.
+
+    >>> omits_refused_item("Set ALLOWED: ruok,srvr.", "{command} is not in the whitelist")
+    True
+    >>> omits_refused_item("Add {command} to ALLOWED.", "{command} is not in the whitelist")
+    False
+    >>> omits_refused_item("Set ROLES=broker,controller.", "Missing process.roles")
+    False
+    """
+    names = re.findall(r"\{(\w+)", templates)
+    return bool(FIXED_LIST.search(advice) and names) and not any(f"{{{name}}}" in advice for name in names)
+
+
+def whole_advice(mapping: dict[str, Any]) -> str:
+    """The fix and check of a rule, or the steps of a remedy or procedure in their order.
+
+    >>> whole_advice({"fix": "Stop it.", "steps": [{"do": "Copy it", "command": "cp a b"}]})
+    'Stop it. Copy it cp a b'
+    """
+    parts = [mapping, *mappings(mapping.get("steps"))] if "steps" in mapping or "match" in mapping else []
+    keys = ("fix", "do", "command", "check")
+    return " ".join(part[key] for part in parts for key in keys if isinstance(part.get(key), str))
+
+
+def faults(mapping: dict[str, Any]) -> Iterator[str]:
+    """What a rule, remedy or procedure lacks to be safe when it is followed to the letter."""
+    advice, templates = whole_advice(mapping), str(mapping.get("match", ""))
+    is_rule = "match" in mapping
+    checks = {
+        "keep the data, and try less, before it restores a backup": is_rule and gives_up_data(advice),
+        "copy the whole data folder, or the -wal file too": copies_part_of_database(advice),
+        "stop the container before it copies the data": copies_data_in_use(mapping.get("fix") or ""),
+        "compare the rescued data with a backup": loses_silently(advice),
+        "say what becomes of the present data": is_rule and hides_data(advice),
+        "keep the former key or id where there is data": replaces_key(advice),
+        "find the package, whose name may differ": is_rule and guesses_package(advice, templates),
+        "add the refused item to the list": omits_refused_item(advice, templates),
+        "use the procedure sqlite-rescue": is_rule and ".recover" in advice,
+    }
+    yield from (f"this advice has to {need}: {advice}" for need, is_lacking in checks.items() if is_lacking)
 
 
 def fingerprint(rule: dict[str, Any]) -> str:
@@ -166,8 +318,7 @@ def problems(folder: pathlib.Path) -> Iterator[str]:
                 yield f"{file}: this advice deletes data or weakens protection: {part}"
             if lacks_guard(mapping):
                 yield f"{file}: this rule needs replaces-data, and a no-match example with a system error: {mapping['match']}"
-            if isinstance(mapping.get("fix"), str) and gives_up_data(mapping["fix"]):
-                yield f"{file}: this advice has to keep the data before it restores a backup: {mapping['fix']}"
+            yield from (f"{file}: {fault}" for fault in faults(mapping))
             if lacks_example(mapping) and fingerprint(mapping) not in exempt:
                 yield f"{file}: this new or changed rule needs an example: {mapping['match']}"
 

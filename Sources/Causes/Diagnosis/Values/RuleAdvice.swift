@@ -5,6 +5,8 @@ package struct RuleAdvice: Equatable, Sendable {
   package let title: String?
   package let meaning: String
   package let fix: String?
+  /// The name of the shared steps that follow the fix.
+  package let procedure: String?
   package let check: String?
   /// Whether it is the rule of a product, and nothing else shows that the service runs that.
   package let isHint: Bool
@@ -14,6 +16,7 @@ package struct RuleAdvice: Equatable, Sendable {
   /// Reads the values that a rule gives its finding; nil if they have no advice.
   package init?(values: [String: [String]], meaning: String) {
     fix = values["fix"]?.first
+    procedure = values["rule-procedure"]?.first
     check = values["rule-check"]?.first
     guard fix != nil || check != nil else { return nil }
     self.meaning = meaning

@@ -3,7 +3,7 @@
 /// Every run reads tens of thousands of keys, so they are neither searched nor compared as text.
 enum RuleKey: String, CaseIterable {
   case match, `class`, object, meaning, fix, raises, mode, versions, source, examples
-  case role, states, check
+  case role, states, check, procedure
   case reportedBy = "reported-by"
   case anyProgram = "any-program"
   case usualFix = "usual-fix"

@@ -1,4 +1,5 @@
 import Basics
+import BuiltInPatterns
 import Findings
 import LogStream
 import Matching
@@ -78,6 +79,7 @@ struct RuleReader {
         readSignature(key, entry.value, into: &rule)
       }
     }
+    if let name = node[RuleKey.procedure.rawValue] { addProcedure(name, to: &rule) }
     if replacesData { rule.unless += rule.role.isExact ? SystemErrors.exact : SystemErrors.loose }
     if let id, node["shows"] == nil { rule.condition = Self.formerCondition(ofID: id) }
     if rule.match.isEmpty, node["match"] == nil { report(node.line, "match is missing") }
@@ -112,6 +114,7 @@ struct RuleReader {
     case .meaning: rule.meaning = sentence(node, "meaning", "what went wrong")
     case .fix: rule.fix = sentence(node, "fix", "what to do")
     case .check: rule.check = sentence(node, "check", "how to find the cause")
+    case .procedure: break  // It is added after the fix, wherever that is written.
     case .states: rule.statement = statement(node)
     case .usualFix: rule.isFixUsual = flag(node, key.rawValue)
     case .raises: rule.settingToRaise = text(node, "raises")
@@ -133,6 +136,15 @@ struct RuleReader {
     default: return false
     }
     return true
+  }
+
+  private mutating func addProcedure(_ node: YAMLNode, to rule: inout Rule) {
+    guard let procedure = node.text.flatMap(Procedure.named) else {
+      let names = Procedure.all.map(\.name).joined(separator: ", ")
+      return report(node.line, "procedure: \"\(node.text ?? "")\" is none of \(names)")
+    }
+    rule.procedure = procedure.name
+    rule.fix = rule.fix.map { own in own + " " + procedure.fix } ?? procedure.fix
   }
 
   /// An item of an exact rule's `match` may be a rule itself, whose templates then count for both.

@@ -54,6 +54,7 @@ extension Rule {
     guard hasAdvice else { return [:] }
     let values: [String: String?] = [
       "fix": fix, "usual-fix": isFixUsual ? "yes" : nil, "rule-check": check,
+      "rule-procedure": fix == nil ? nil : procedure,
       "rule-title": role == .signature ? nil : completeTitle,
       "rule-source": String(id.prefix { character in character != ":" }),
     ]

@@ -99,6 +99,8 @@ package struct Rule: Sendable {
   package var title = ""
   package var meaning: String?
   package var fix: String?
+  /// The name of the shared steps that follow `fix`, which ends with the first of them.
+  package var procedure: String?
   /// How to decide between the usual causes of the message.
   package var check: String?
   /// Nil for a message of a program in a container.

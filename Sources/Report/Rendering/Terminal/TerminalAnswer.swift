@@ -174,7 +174,7 @@ struct TerminalAnswer {
     if outline.isOneChange || outline.steps.first?.action.hasPrefix(remedy.title) == true {
       change(outline, labelled: fault.hasFix ? outline.label : "next", on: &page)
     } else {
-      page.remark("fix", .good, remedy.title)
+      page.remark(outline.label, .good, remedy.title)
       for (index, step) in outline.steps.enumerated() {
         page.prose("\(index + 1). \(step.action)", indent: 2, hang: 5)
         details(of: step, outline, on: &page)

@@ -65,6 +65,7 @@ struct RuleReaderTests {
       ("source: a test\n", "", "1: source is missing"),
       ("source:", "sauce: x\nsource:", "4: unknown key \"sauce\"; a rule has about, "),
       ("source:", "source: b\nsource:", "5:"),
+      ("source:", "procedure: x\nsource:", "4: procedure: \"x\" is none of sqlite-rescue"),
       ("source:", "in: body\nsource:", "4: in: \"body\" is none of message, text"),
       ("source:", "versions: '>1 or 2'\nsource:", "4: versions: write relations as in"),
       ("source:", "where: {level: warn}\nsource:", "4: level: \"warn\" is none of trace, "),
