@@ -122,6 +122,8 @@ package struct Workspace: Codable, Equatable, Sendable {
   /// Whether all containers of the project were collected.
   package var isWhole = true
   package var plan: Plan?
+  /// For a piped or saved log, the env files that replace `.env`.
+  package var environmentFiles: [String]?
   /// The profiles and the service that the user named.
   package var profiles: [String] = []
   package var namedService: String?

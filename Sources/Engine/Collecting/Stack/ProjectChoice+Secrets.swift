@@ -7,7 +7,8 @@ extension ProjectChoice {
   package func learn(into redactor: inout Redactor, _ environment: [String: String]) {
     let project = self.project(environment)
     let read = reader(environment)
-    for name in project.files + project.environmentFiles {
+    // The containers may have been started with `.env`, whatever this shell names.
+    for name in Set(project.files + project.environmentFiles + [".env"]).sorted() {
       redactor.learn(file: name, read(name) ?? [], isSecret: false)
     }
     // The same mounted and secret files as in a bundle.

@@ -43,20 +43,20 @@ package struct ProjectChoice: Equatable, Sendable {
   let name: String?
   /// The service that the user asks about.
   package var service: String?
+  /// The folder in which compose would be run; nil where the containers have named the files.
+  private let start: String?
 
   /// The project that was started from a folder, whatever its options were.
   package init(folder: String) {
     (self.folder, options, name) = (FolderProject.resolved(folder), Options(), nil)
+    start = self.folder
   }
 
   /// Finds the folder of the first named file, or the nearest one at or above with a compose file.
   ///
   /// Without either, it takes the only compose file in the folder, whatever that is called.
   package init?(from start: String, options: Options = Options(), _ environment: [String: String]) {
-    func absolute(_ path: String) -> String {
-      let whole = path.hasPrefix("/") ? path : "\(start)/\(path)"
-      return FolderProject.resolved(whole.folderPrefix) + "/" + (whole.lastPathPart ?? "")
-    }
+    func absolute(_ path: String) -> String { Self.absolute(path, from: start) }
     let listed = environment["COMPOSE_FILE"]?.split(separator: ":").map(String.init) ?? []
     var files = (options.files.isEmpty ? listed : options.files).map(absolute)
     let parts = FolderProject.resolved(start).split(separator: "/")
@@ -68,13 +68,18 @@ package struct ProjectChoice: Equatable, Sendable {
     }
     guard let folder = files.first.map({ FolderProject.resolved($0.folderPrefix) }) ?? nearest
     else { return nil }
-    self.folder = folder
+    (self.folder, self.start) = (folder, FolderProject.resolved(start))
     self.options = options
     self.options.files = files.map { String($0.trimmingPrefix(folder + "/")) }
     self.options.environmentFiles = options.environmentFiles.map {
       String(absolute($0).trimmingPrefix(folder + "/"))
     }
     name = options.name ?? environment["COMPOSE_PROJECT_NAME"].flatMap { $0.isEmpty ? nil : $0 }
+  }
+
+  private static func absolute(_ path: String, from start: String) -> String {
+    let whole = path.hasPrefix("/") ? path : "\(start)/\(path)"
+    return FolderProject.resolved(whole.folderPrefix) + "/" + (whole.lastPathPart ?? "")
   }
 
   /// The only compose file in a folder, whose name Compose takes only with `-f`.
@@ -96,7 +101,7 @@ package struct ProjectChoice: Equatable, Sendable {
       let invocation = ProjectLabels(program.inspections(of: ids)).invocation,
       !invocation.files.isEmpty
     else { return nil }
-    (folder, self.name) = (invocation.folder, name)
+    (folder, self.name, start) = (invocation.folder, name, nil)
     options = Options(
       name: name, files: invocation.files, environmentFiles: invocation.environmentFiles ?? [],
       profiles: profiles)
@@ -112,6 +117,17 @@ package struct ProjectChoice: Equatable, Sendable {
   /// The path of a project file from any folder.
   package func path(_ file: String) -> String { file.hasPrefix("/") ? file : "\(folder)/\(file)" }
 
+  /// The env files of the options or the shell, with paths as in `options`; nil for `.env`.
+  package func environmentFiles(_ environment: [String: String]) -> [String]? {
+    var files = options.environmentFiles
+    if files.isEmpty, let start {
+      files = ProjectFiles.environmentFiles(named: [], shell: environment).map { file in
+        String(Self.absolute(file, from: start).trimmingPrefix(folder + "/"))
+      }
+    }
+    return files.isEmpty ? nil : files
+  }
+
   /// The compose files that compose would read, as paths from any folder.
   package func files(_ environment: [String: String]) -> [String] {
     project(environment).mainFiles.map(path)
@@ -126,10 +142,8 @@ package struct ProjectChoice: Equatable, Sendable {
   package func project(_ environment: [String: String]) -> ComposeProject {
     ComposeProject(
       files: options.files, environment: environment.filter { $0.key != "COMPOSE_FILE" },
-      profiles: options.profiles,
-      environmentFiles: options.environmentFiles.isEmpty ? nil : options.environmentFiles,
-      folder: folder.lastPathPart,
-      readFile: reader(environment))
+      profiles: options.profiles, environmentFiles: environmentFiles(environment),
+      folder: folder.lastPathPart, readFile: reader(environment))
   }
 
   func reader(_ environment: [String: String]) -> ComposeProject.FileReader {
@@ -174,10 +188,12 @@ package struct ProjectChoice: Equatable, Sendable {
 
   /// How compose would start the project.
   func plan(beside listed: [ListedContainer], _ environment: [String: String]) -> Workspace.Plan {
+    // Printed commands name the env files, so that they work in another folder or shell too.
+    var options = options
+    options.environmentFiles = environmentFiles(environment) ?? []
     var plan = Workspace.Plan(
       project: name ?? defaultName(environment), files: project(environment).mainFiles,
-      environmentFiles: options.environmentFiles.isEmpty ? nil : options.environmentFiles,
-      options: options.words)
+      environmentFiles: environmentFiles(environment), options: options.words)
     plan.otherFolder = listed.first { $0.project == plan.project && !$0.isOneOff }?.folder
     return plan
   }

@@ -211,6 +211,7 @@ package struct SavedLogProject {
     var members = workspace.addBuilds(of: project, in: folder)
     var privateTexts: [String] = []
     if let setup {
+      workspace.environmentFiles = choice?.environmentFiles(environment)
       members += setup.members(addingTo: &workspace)
       if let failure { addRebuild(ending: failure, of: project, to: &workspace) }
       members += workspace.addManifestsOfRebuilds(in: folder, of: project)

@@ -252,10 +252,11 @@ package struct EvidenceReader {
     let labelled = paths(invocation?.files ?? [])
     let chosen = labelled.isEmpty || labelled.contains(nil) ? found : labelled.compactMap { $0 }
     // Compose did not read `.env` if it was given other files, so that is no substitute for them.
-    let variables = invocation?.environmentFiles.map { names in
+    let named = invocation == nil ? workspace?.environmentFiles : invocation?.environmentFiles
+    let variables = named.map { names in
       zip(names, paths(names)).map { $1 ?? ProjectEnvironmentFiles.namesake(of: $0, in: intake) }
     }
-    for (name, path) in zip(invocation?.environmentFiles ?? [], variables ?? []) where path == nil {
+    for (name, path) in zip(named ?? [], variables ?? []) where path == nil {
       problems.append(ProjectEnvironmentFiles.notice(ofMissing: name))
     }
     let project = labels.project(

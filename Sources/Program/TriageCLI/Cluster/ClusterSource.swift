@@ -2,7 +2,6 @@ import Basics
 import ComposeFile
 import Diagnosis
 import Docker
-import EvidenceFiles
 import Findings
 import Intake
 import Live
@@ -80,21 +79,21 @@ struct ClusterSource {
       guard let file = found else { return nil }
       files = [file]
     }
-    if !files.isEmpty { readCompose(files, commandContext.environment, commandContext.readFile) }
+    if !files.isEmpty { readCompose(files, commandContext) }
     for endpoint in endpoints where !expected.contains(where: { $0.service == endpoint.service }) {
       expected.append(ExpectedNode(service: endpoint.service, node: nil))
     }
   }
 
-  private mutating func readCompose(
-    _ files: [String], _ environment: [String: String], _ readFile: (String) throws -> [UInt8]
-  ) {
-    let folder = files[0].folderPrefix
-    let names = files.map { String($0.trimmingPrefix(folder)) }
-    let project = ComposeProject(files: names, environment: environment) { path in
-      (try? readFile(folder + path)).map(PlainText.utf8)
+  private mutating func readCompose(_ files: [String], _ commandContext: CommandContext) {
+    let environment = commandContext.environment
+    do {
+      let read = try ComposeFiles(files).project(
+        environmentFiles: [], shell: environment, commandContext)
+      addNodes(of: read.project, file: files[0], environment)
+    } catch {
+      problems.append(error.description)
     }
-    addNodes(of: project, file: files[0], environment)
   }
 
   private mutating func addNodes(

@@ -19,17 +19,25 @@ extension ProjectChoice.Options {
       if name != nil { return nil }
       throw UsageError("no compose file is in this folder or above it; name one with -f")
     }
-    try project.requireNamedFiles()
+    try project.requireNamedFiles(environment)
     return project
   }
 }
 
 extension ProjectChoice {
-  /// Refuses a file of `-f` or `--env-file` that cannot be read, as compose does.
-  func requireNamedFiles() throws(UsageError) {
-    let named = (options.files + options.environmentFiles).map(path)
-    if let missing = named.first(where: { !FileManager.default.isReadableFile(atPath: $0) }) {
-      throw UsageError("\(missing) cannot be read")
+  /// Refuses a file of `-f`, `--env-file` or `COMPOSE_ENV_FILES` that cannot be read, as compose does.
+  func requireNamedFiles(_ environment: [String: String]) throws(UsageError) {
+    let named = options.files + options.environmentFiles
+    for file in named + (environmentFiles(environment) ?? [])
+    where !FileManager.default.isReadableFile(atPath: path(file)) {
+      throw UsageError(unreadable: path(file), isFromShell: !named.contains(file))
     }
+  }
+}
+
+extension UsageError {
+  /// The error for a file of a project, which says so if `COMPOSE_ENV_FILES` has named it.
+  init(unreadable path: String, isFromShell: Bool) {
+    self.init("\(path)\(isFromShell ? ", which COMPOSE_ENV_FILES names," : "") cannot be read")
   }
 }

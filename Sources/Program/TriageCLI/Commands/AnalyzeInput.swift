@@ -82,7 +82,7 @@ enum AnalyzeInput {
       }
       return .running(stack, composeFile: nil)
     }
-    try project.requireNamedFiles()
+    try project.requireNamedFiles(terminal.environment)
     var stack = RunningStack(project, terminal.environment)
     stack.acceptsUnstarted = true
     let here = FileManager.default.currentDirectoryPath + "/"

@@ -9,6 +9,14 @@ package enum ProjectFiles {
     "docker-compose.override.yaml",
   ]
 
+  /// The env files that replace `.env`: those of `--env-file`, or else of `COMPOSE_ENV_FILES`.
+  ///
+  /// Compose takes that variable only from the shell, and its paths from the current folder.
+  package static func environmentFiles(named: [String], shell: [String: String]) -> [String] {
+    guard named.isEmpty else { return named }
+    return shell["COMPOSE_ENV_FILES"]?.split(separator: ",").map(String.init) ?? []
+  }
+
   /// The files that compose would read without `-f`: `COMPOSE_FILE`, or the well-known names.
   static func found(_ scope: VariableScope, readFile: ComposeProject.FileReader) -> [String] {
     if let list = scope["COMPOSE_FILE"]?.text, !list.isEmpty {

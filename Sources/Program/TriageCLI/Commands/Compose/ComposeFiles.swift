@@ -34,6 +34,17 @@ struct ComposeFiles {
       ? relative(file) : FileManager.default.currentDirectoryPath + "/" + file
   }
 
+  /// The files of `COMPOSE_ENV_FILES`, from the project's folder; nil for `.env`.
+  ///
+  /// - Throws: That one of them cannot be read.
+  func environmentFilesOfShell(_ commandContext: CommandContext) throws(UsageError) -> [String]? {
+    let files = ProjectFiles.environmentFiles(named: [], shell: commandContext.environment)
+    if let missing = files.first(where: { file in (try? commandContext.readFile(file)) == nil }) {
+      throw UsageError(unreadable: missing, isFromShell: true)
+    }
+    return files.isEmpty ? nil : files.map(environmentPath)
+  }
+
   /// The name of the project's folder; nil where the files are in a folder without a known name.
   private func folderName(_ environment: [String: String]) -> String? {
     let path = folder.isEmpty || folder == "./" ? environment["PWD"] ?? "" : folder
@@ -42,17 +53,25 @@ struct ComposeFiles {
 
   /// Reads the project; texts may be UTF-8 or UTF-16.
   ///
-  /// The environment files are those of the command line; without any it is `.env`.
-  ///
-  /// - Throws: That one of them cannot be read.
+  /// - Parameters:
+  ///   - named: The files of `--env-file`; without any, those of `COMPOSE_ENV_FILES`, or `.env`.
+  ///   - shell: The variables that are stronger than these files.
+  ///   - commandContext: Reads the files.
+  /// - Returns: The project, and what reads its files.
+  /// - Throws: That one of the env files cannot be read.
   func project(
-    environmentFiles: [String], _ commandContext: CommandContext
+    environmentFiles named: [String], shell: [String: String] = [:],
+    _ commandContext: CommandContext
   ) throws(UsageError) -> (project: ComposeProject, readFile: ComposeProject.FileReader) {
     let (folder, readFile) = (folder, commandContext.readFile)
+    let environmentFiles = ProjectFiles.environmentFiles(
+      named: named, shell: commandContext.environment)
     // A pipe gives its text only once.
     var variables: [String: [UInt8]] = [:]
     for file in environmentFiles {
-      guard let bytes = try? readFile(file) else { throw UsageError("\(file) cannot be read") }
+      guard let bytes = try? readFile(file) else {
+        throw UsageError(unreadable: file, isFromShell: named.isEmpty)
+      }
       variables[environmentPath(file)] = PlainText.utf8(bytes)
     }
     let read: ComposeProject.FileReader = { [variables] path in
@@ -62,7 +81,7 @@ struct ComposeFiles {
       return (try? readFile(fullPath)).map(PlainText.utf8)
     }
     let project = ComposeProject(
-      files: names,
+      files: names, environment: shell,
       environmentFiles: environmentFiles.isEmpty ? nil : environmentFiles.map(environmentPath),
       folder: folderName(commandContext.environment), readFile: read)
     return (project, read)

@@ -29,11 +29,13 @@ struct ComposeFixCommand: Command {
     let parsed = ComposeFiles(words.operands)
     let files = SeenFiles(commandContext.readFile)
     let read: ComposeProject.FileReader = { path in
-      guard let bytes = try? files.read(parsed.folder + path) else { return nil }
+      let fullPath = path.hasPrefix("/") ? path : parsed.folder + path
+      guard let bytes = try? files.read(fullPath) else { return nil }
       // A diff applies to the original bytes, so compose files are not converted.
       return parsed.names.contains(path) ? bytes : PlainText.utf8(bytes)
     }
-    let project = ComposeProject(files: parsed.names, readFile: read)
+    let variables = try parsed.environmentFilesOfShell(commandContext)
+    let project = ComposeProject(files: parsed.names, environmentFiles: variables, readFile: read)
     var changes: [SettingChange] = []
     for option in wanted {
       guard let change = change(option, in: project) else {
@@ -41,7 +43,8 @@ struct ComposeFixCommand: Command {
       }
       changes.append(change)
     }
-    let patch = try ComposePatch(changes, files: parsed.names, readFile: read)
+    let patch = try ComposePatch(
+      changes, files: parsed.names, environmentFiles: variables, readFile: read)
     let notes = patch.notes.map { "note: \($0)\n" }.joined()
     guard !patch.files.isEmpty else { return ("", "nothing to change\n", 0) }
     guard !words.has("--no-redact") else { return (patch.diff.text, notes, 0) }
