@@ -3,7 +3,8 @@
 # `fix` follows the rule's own fix, and is all that a short report shows, so it has to be safe by itself.
 # Each line of a `command` is a whole command, so that it can be copied out of a comment.
 
-# Tests/EndToEnd/repair/sqlite_rescue.py runs these commands on damaged files.
+# Tests/EndToEnd/repair/sqlite_rescue.py runs these commands on damaged files. The first `sort` of the count lets one
+# sqlite3 close the file before the next one reads it.
 - name: sqlite-rescue
   fix: >-
     Stop the container, and copy the database file with its -wal and -journal files, which it needs for the newest
@@ -25,7 +26,7 @@
         Compare the row counts of each table. A file that is not listed for a table lacks that table. Without a backup,
         assume that rows are missing
       command: |-
-        for f in recovered.db dumped.db backup.db; do sqlite3 -list -noheader $f "select printf('select %Q, %Q, count(*) from \"%w\";', name, '$f', name) from sqlite_master where type = 'table'" | sqlite3 -list -noheader $f; done | sort
+        for f in recovered.db dumped.db backup.db; do sqlite3 -list -noheader $f "select printf('select %Q, %Q, count(*) from \"%w\";', name, '$f', name) from sqlite_master where type = 'table'" | sort | sqlite3 -list -noheader $f; done | sort
     - do: >-
         Choose the most complete file. The backup lacks later changes, and a rescue may lack rows of any age, so keep
         this folder

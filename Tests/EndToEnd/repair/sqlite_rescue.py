@@ -24,18 +24,21 @@ OLDER, NEWER = 10_000, 500
 RESCUED = ("recovered.db", "dumped.db")
 # An application that is killed, and leaves its newest rows in the -wal file or half a transaction in the database.
 APPLICATION = f"""
-import os, shutil, sqlite3, sys
+import os, shutil, sqlite3
 database = sqlite3.connect("app.db", isolation_level=None)
+def add(rows):
+    database.execute("begin")
+    database.executemany('insert into "order items"(text) values (?)', [("x" * 100,)] * rows)
+    database.execute("commit")
 database.executescript('''
     pragma page_size = {PAGE}; pragma journal_mode = {{mode}}; pragma user_version = 7;
     create table "order items"(id integer primary key, text); create table notes(text);
-    create index by_text on notes(text); insert into notes values ('a' || char(10) || 'ROLLBACK;'); begin''')
-database.executemany('insert into "order items" values (?, ?)', [(i, "x" * 100) for i in range({OLDER})])
-database.executescript("commit; pragma wal_checkpoint(truncate)")
+    create index by_text on notes(text); insert into notes values ('a' || char(10) || 'ROLLBACK;')''')
+add({OLDER})
+database.execute("pragma wal_checkpoint(truncate)")
 shutil.copy("app.db", "backup.db")
-database.execute("begin")
-database.executemany('insert into "order items" values (?, ?)', [({OLDER} + i, "y" * 100) for i in range({NEWER})])
-database.executescript('commit; pragma cache_size = 1; {{unfinished}}')
+add({NEWER})
+database.executescript('pragma cache_size = 1; {{unfinished}}')
 os._exit(0)
 """
 
