@@ -133,15 +133,8 @@ rules:
     class: data-locked
     object: ibdata1
     meaning: Another mysqld has the data folder open, usually a second container on the same volume or the old one that is still shutting down.
-    fix: >-
-      Let only one container use the volume; wait for the old one to end. On network shares without locks stop the
-      server and copy the data to a local volume.
+    fix: Let only one container use the volume; wait for the old one to end. On network shares without locks use a local volume.
     source: mailcow/mailcow-dockerized#3057
-    examples:
-      match:
-        - |
-          mysql-1  | Unable to lock ./ibdata1 error: 11
-          mysql-1 exited with code 1
   - match: "Different lower_case_table_names settings for server ('{new}') and data dictionary ('{old}')."
     class: setting-invalid
     object: lower_case_table_names

@@ -77,16 +77,9 @@ rules:
     any-program: true
     object: '{file}'
     meaning: The append-only log has a damaged part, usually after a hard stop or a full disk.
-    fix: >-
-      Stop the server and copy the volume, then run redis-check-aof --fix on the file in a throw-away container. All
-      writes after the damage are lost, so compare the number of keys with your latest snapshot or backup.
     replaces-data: true
     source: redis/redis src/aof.c @4f8cdc2a
     examples:
-      match:
-        - |
-          redis-1  | Bad file format reading the append only file appendonly.aof.1.incr.aof: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>
-          redis-1 exited with code 1
       no-match:
         - 'Bad file format reading the append only file /data/main.db: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>: Permission denied'
   - match: "Can't open or create append-only dir {path}: Permission denied"

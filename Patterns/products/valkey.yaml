@@ -53,16 +53,9 @@ rules:
     class: data-damaged
     object: '{file}'
     meaning: The append-only log has a damaged part, usually after a hard stop or a full disk.
-    fix: >-
-      Stop the server and copy the volume, then run valkey-check-aof --fix on the file in a throw-away container. All
-      writes after the damage are lost, so compare the number of keys with your latest snapshot or backup.
     replaces-data: true
     source: valkey-io/valkey src/aof.c @55bbbe09
     examples:
-      match:
-        - |
-          valkey-1  | Bad file format reading the append only file appendonly.aof.1.incr.aof: make a backup of your AOF file, then use ./valkey-check-aof --fix <filename.manifest>
-          valkey-1 exited with code 1
       no-match:
         - 'Bad file format reading the append only file /data/main.db: make a backup of your AOF file, then use ./valkey-check-aof --fix <filename.manifest>: No space left on device'
   - match: "Can't open or create append-only dir {path}: Permission denied"

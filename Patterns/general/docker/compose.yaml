@@ -302,9 +302,7 @@ rules:
     meaning: >-
       Compose does not create external volumes. A new volume is empty, so first look for your data under another name in
       `docker volume ls`.
-    fix: >-
-      If the data exists already, take the right name from docker volume ls. Otherwise start the project that creates
-      the volume, or create it empty: `docker volume create {name}`
+    fix: 'Create the volume, or start the project that creates it: `docker volume create {name}`'
     examples:
       match:
         - 'external volume "data" not found'

@@ -58,7 +58,12 @@ package enum CommandLineProgram {
     SnapshotStore(commandContext.environment).updateScripts()
     if words.first == "help", words.count > 1 { words = Array(words.dropFirst()) + ["--help"] }
     guard let first = words.first else {
-      guard (try? AnalyzeInput.of([], terminal)) != nil else { return (HelpPage.overview(), "", 2) }
+      // In a project, `analyze` says what is wrong with it, such as a missing env file.
+      let folder = FileManager.default.currentDirectoryPath
+      let isInProject = ProjectChoice(from: folder, terminal.environment) != nil
+      guard isInProject || (try? AnalyzeInput.of([], terminal)) != nil else {
+        return (HelpPage.overview(), "", 2)
+      }
       return AnalyzeCommand.run(arguments: [], commandContext)
     }
     if ["help", "--help", "-h"].contains(first) { return (HelpPage.overview(), "", 0) }

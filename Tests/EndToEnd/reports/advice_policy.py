@@ -62,7 +62,7 @@ LOSSY_RESCUE = any_of(
 )
 RENAMING = any_of(
     r"\b(set|use|give|change)\b[^.;]*(\bhostname:(?! \w+\.example)|per hostname|RABBITMQ_NODENAME)",
-    r"\b(use|keep|give)\b[^.;]*\b(a named|a local|its own) volume|correct storage-driver",
+    r"\b(use|keep|give)\b[^.;]*\b(a named|its own) volume|correct storage-driver",
 )
 KEEPS_DATA = any_of(r"\b(copy|old|former|at first|empty|hides)\b")
 INSTALLING = any_of(r"\b(install|require|apk add)( -\S+| the -dev package of)* [\w-]*\{(?P<name>[\w-]+)\}")

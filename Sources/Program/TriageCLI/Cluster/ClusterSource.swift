@@ -2,6 +2,7 @@ import Basics
 import ComposeFile
 import Diagnosis
 import Docker
+import EvidenceFiles
 import Findings
 import Intake
 import Live

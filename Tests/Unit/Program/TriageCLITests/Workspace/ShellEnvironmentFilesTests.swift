@@ -1,6 +1,8 @@
 @testable import TriageCLI
 import Analysis
 import Collecting
+import ComposeFile
+import Findings
 import Foundation
 import Redaction
 import ReportModel
