@@ -81,7 +81,7 @@ rules:
     examples:
       match:
         - |
-          jellyfin-1  | Failed to apply migrations: Sequence contains no elements
+          jellyfin-1  | Failed to apply migrations: the database is from a newer version
           jellyfin-1 exited with code 1
   - match: 'I-frame image extraction failed, will attempt standard way.'
     role: noise
