@@ -8,7 +8,7 @@ package struct CommandSyntax: Sendable {
   /// The expected operands, for the error when none is given: `a folder or a file`.
   var wanted: String
   var options: [OptionSyntax] = []
-  /// Options that are rejected on purpose, with the reason.
+  /// Options, or options with a value after a space, that are rejected on purpose, with the reason.
   var refused: [String: String] = [:]
 
   init(

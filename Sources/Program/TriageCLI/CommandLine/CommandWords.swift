@@ -98,6 +98,9 @@ package struct CommandWords: Sendable {
     if case .seconds = kind, value.last?.isLetter == true {
       value = WaitTime.seconds(value)?.description ?? value
     }
+    if let reason = syntax.refused["\(name) \(value)"] {
+      throw UsageError("\(name) \(value): \(reason)")
+    }
     if let problem = kind.problem(of: value, for: name) { throw UsageError(problem) }
     options.append((option.name, value))
   }
