@@ -438,21 +438,21 @@ def conflicts_on_a_terminal() -> None:
     keyboard, terminal = os.openpty()
     for descriptor in keyboard, terminal:
         cleanup.callback(os.close, descriptor)
-    for typed in b"\n\x04", b"yes\nskip\n", b"\x04", b"yes\nmajority\n":
+    for typed in b"\n\x04", b"yes\nskip\n", b"\x04", b"yes\nnode1,node3\n":
         assert cluster.titles() == ["kept"]
         os.write(keyboard, typed)
         cluster.stack.output = ""
         status = cluster.stack.run("logtriage cluster fill --read --yes", stdin=terminal)
-        assert "1 object held by node2 and deleted on node1, node3" in cluster.stack.output, cluster.stack.output
-        assert 'Type "keep"' in cluster.stack.output, cluster.stack.output
-        assert (status == 0) == typed.endswith(b"majority\n"), cluster.stack.output
+        assert re.search("held by node2.*\n *deleted on node1, node3", cluster.stack.output), cluster.stack.output
+        assert "Type the nodes to trust" in cluster.stack.output, cluster.stack.output
+        assert (status == 0) == typed.endswith(b"node3\n"), cluster.stack.output
     assert cluster.titles() == []
 
 
 @case
 def closed_data_port() -> None:
     cluster = Cluster(deleted=["node1", "node3"], closed_data_ports=["node3"])
-    cluster.refuses("replicas-silent", "fill --read --yes --conflicts majority")
+    cluster.refuses("replicas-silent", "fill --read --yes --trust node1")
     assert "of node3" in cluster.message and not cluster.stack.changes
     cluster.stack.closed_data_ports = []
     cluster.again()
@@ -468,7 +468,7 @@ def start_after_missed_deletes() -> None:
     assert not cluster.stack.changes
     cluster.run("up --yes")
     assert "NoAutomatedResolution" in cluster.stack.changes[0] and cluster.stack.changes[1].startswith("up")
-    cluster.shell(cluster.refuses("missed-deletes", "fill --yes")[0])
+    cluster.shell(cluster.refuses("missed-deletes", "fill --yes")[-1])
     assert cluster.titles() == [] and "TimeBasedResolution" in cluster.stack.changes[3], cluster.stack.changes
 
 
@@ -484,11 +484,27 @@ def start_unprotected() -> None:
 
 
 @case
+def start_with_runtime_overrides() -> None:
+    cluster = Cluster(down=["node3"], version="1.27.27")
+    settings = cluster.stack.cluster.schema["Article"]["replicationConfig"]
+    settings.update(deletionStrategy="TimeBasedResolution", asyncEnabled=True)
+    for node in NODES:
+        cluster.edit(node, image="semitechnologies/weaviate:1.27.27")
+    cluster.set_variables("node2", RUNTIME_OVERRIDES_ENABLED="true")
+    start = cluster.refuses("start-unprotected", "up --yes")[0]
+    assert "the runtime overrides of node2" in cluster.message
+    cluster.set_variables("node2", RUNTIME_OVERRIDES_ENABLED="false")
+    assert "with async replication off" in cluster.shell(start)
+
+
+@case
 def missed_deletes() -> None:
     cluster = Cluster(deleted=["node1", "node3"], variables={"WEAVIATE_API_KEY": "admin-secret"})
     cluster.stack.keys = dict.fromkeys(NODES, "admin-secret")
     cluster.stack.cluster.schema["Article"]["replicationConfig"]["deletionStrategy"] = "NoAutomatedResolution"
-    accept = cluster.refuses("missed-deletes", "fill --read --yes")[0]
+    accept = cluster.refuses("missed-deletes", "fill --read --yes")[0].replace("SERVICES", "node1,node3")
+    cluster.refuses("unknown-node", "fill --yes --trust node1,node4")
+    assert "--trust" in cluster.shell("logtriage cluster fill --yes --conflicts majority", 2)
     assert cluster.titles() == ["kept"]
     output = cluster.shell(accept)
     assert cluster.titles() == []

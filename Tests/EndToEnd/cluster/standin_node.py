@@ -11,6 +11,8 @@ With LAB_SYNC, async replication runs all the time, unless ASYNC_REPLICATION_DIS
 A node lists the users and roles of its leader, and checks keys against its own.
 Counts are too high, differently on each node, and a filter lists an outdated version too, as after updates and deletes.
 A read above ONE repairs replicas by the collection's deletionStrategy, and a batch delete has no time.
+Each replica merges a PATCH into its own copy, and stamps a batch of references with its own clock.
+A PUT keeps the creation time, and a restart erases the times of deletes.
 The data port tells which ids a replica holds, has deleted, or never had.
 The answers for a gap after a kill, for queues, for RBAC and for a conflict with a delete are those of 1.32.5.
 """
@@ -178,14 +180,30 @@ def shards(name):
     return state["classes"][name]["shards"]
 
 
-def write(one, is_batch=False):
+def write(one, is_batch=False, created=None):
     name, now = one["class"], 0 if is_batch and "deleted" in one else int(time.time() * 1000)
     if name not in state["classes"]: create({"class": name, "properties": [{"name": key, "dataType": ["text"], "tokenization": "word"} for key in one["properties"]]})
     shard = list(shards(name))[zlib.crc32(one["id"].encode()) % len(shards(name))]
-    one = {key: one[key] for key in ("class", "id", "properties", "vector", "deleted") if key in one} | {"creationTimeUnix": now, "lastUpdateTimeUnix": now}
+    one = {key: one[key] for key in ("class", "id", "properties", "vector", "deleted") if key in one} | {"creationTimeUnix": created or now, "lastUpdateTimeUnix": now}
     for node in shards(name)[shard]:
         if node not in absent_nodes(): ask(node, "store", name, shard, one, is_batch)
     return one
+
+
+def merge(name, id, edit, has_one_time):
+    """Edits the properties of each replica's own copy; the last replica has the latest clock."""
+    now = int(time.time() * 1000)
+    for shard, holders in shards(name).items():
+        for number, node in enumerate(holders):
+            if node in absent_nodes() or "properties" not in (own := ask(node, "read", name, shard).get(id, {})): continue
+            properties = {key: value for key, value in edit(own["properties"]).items() if value is not None}
+            ask(node, "store", name, shard, own | {"properties": properties, "lastUpdateTimeUnix": now + number * (not has_one_time)})
+
+
+def add_reference(item):
+    name, id, key = item["from"].split("/")[-3:]
+    merge(name, id, lambda own: own | {key: own.get(key, []) + [{"beacon": item["to"]}]}, has_one_time=False)
+    return {"result": {"status": "SUCCESS"}}
 
 
 def absent_nodes():
@@ -223,9 +241,9 @@ def newest(name, id, query):
     if level != "ONE":
         REPAIRING_READS.append(id)
         fill(name, only=id)
-    # Replicas are asked by name only where one has a delete; otherwise any of them answers.
+    # Unless a replica is named, or one has a delete, any of them answers.
     found = versions(name, id, MEMBERS)
-    if level == "ONE" and any("deleted" in one for one in found): found = versions(name, id, [query.get("node_name", NAME)])
+    if "node_name" in query or level == "ONE" and any("deleted" in one for one in found): found = versions(name, id, [query.get("node_name", NAME)])
     best = max(found, key=lambda one: one["lastUpdateTimeUnix"], default=None)
     if not best or "deleted" in best: raise Refusal(404, "")
     return best
@@ -239,7 +257,7 @@ def fill(name, only=None):
         for id in best:
             if only not in (None, id) or is_conflict(name, [own[id] for own in held.values() if id in own]): continue
             for node, own in held.items():
-                if own.get(id) != best[id]: ask(node, "propagate", name, shard, best[id])
+                if id not in own or own[id]["lastUpdateTimeUnix"] < best[id]["lastUpdateTimeUnix"]: ask(node, "propagate", name, shard, best[id])
 
 
 def replicate():
@@ -347,6 +365,9 @@ def respond(method, path, query, body, authorization):
             return body
         case "DELETE", ["schema", name]: change(name, None); return {}
         case "POST", ["objects"]: refuse_conflict(body["class"], body["id"], query.get("consistency_level")); return write(body)
+        case "PUT", ["objects", name, id]: return write(body, created=newest(name, id, query)["creationTimeUnix"])
+        case "PATCH", ["objects", name, id]: return merge(name, id, lambda own: own | body["properties"], has_one_time=True)
+        case "POST", ["batch", "references"]: return [add_reference(item) for item in body]
         case "DELETE", ["objects", name, id]: return write({"class": name, "id": id, "deleted": True})
         case "DELETE", ["batch", "objects"]:
             where = body["match"]["where"]
@@ -370,7 +391,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         except Refusal as refusal: status, reply = refusal.args[0], {"error": [{"message": refusal.args[1]}]}
         data = json.dumps(reply, separators=(",", ":")).encode()
         self.send_response(status); self.send_header("Content-Length", str(len(data))); self.end_headers(); self.wfile.write(data)
-    do_POST = do_PUT = do_DELETE = do_GET
+    do_POST = do_PUT = do_PATCH = do_DELETE = do_GET
 
 
 class Server(http.server.ThreadingHTTPServer):
@@ -387,6 +408,9 @@ def stop(*_):
 
 
 for path in DATA.glob("*/*/unflushed"): path.rename(path.with_name("unindexed"))
+for path in DATA.glob("*/*/lsm/objects/segment.db"):
+    text = path.read_text()
+    if '"deleted"' in text: path.write_text(re.sub(r'("deleted".*"lastUpdateTimeUnix": )\d+', r"\g<1>0", text))
 BEGAN = time.monotonic()
 print(json.dumps({"address": ADDRESS, "level": "info", "msg": "tcp transport"}), flush=True)
 def log(text): print(json.dumps({"action": "restapi_management", "level": "info", "msg": text}), flush=True)

@@ -391,11 +391,11 @@ class Stack:
             if owner and self.unreadable and store.schema[name]["replicationConfig"]["factor"] > 1: return 500, {"error": [{"message": "resolve node name to host"}]}
             if owner and not (self.home / "volumes" / owner / "before-repair" / name.lower()).exists():
                 for shard in range(store.schema[name].get("shardingConfig", {}).get("desiredCount", 0)): (self.home / "volumes" / owner / "before-repair" / name.lower() / f"new{shard}").mkdir(parents=True)
-            if service in self.stale and not owner: return 200, {"objects": [store.shown(name, id) | {"lastUpdateTimeUnix": 1} for id in sorted(store.objects[name]) if id > query.get("after", "")]}
+            if service in self.stale and not owner: return 200, {"objects": [store.shown(name, id) | {"lastUpdateTimeUnix": 1, "properties": {"title": "stale"}} for id in sorted(store.objects[name]) if id > query.get("after", "")]}
             if not owner and name == "Article" and self.counts.get(service, 0) is None: return 500, {"error": [{"message": "closed"}]}
             return 200, {"objects": [store.shown(name, id) for id in self.ids(store, service, name) if id > query.get("after", "")][:int(query["limit"])]}
         parts = path.split("/")
-        if parts[0] == "objects" and self.deleted and query.get("consistency_level") != "ONE": return 500, {"error": [{"message": "conflict: object has been deleted on another replica"}]}
+        if parts[0] == "objects" and self.deleted and query.get("consistency_level") != "ONE" and "node_name" not in query: return 500, {"error": [{"message": "conflict: object has been deleted on another replica"}]}
         return (200, store.shown(*parts[1:])) if parts[0] == "objects" and parts[2] in store.objects.get(parts[1], {}) else (404, {})
 
     def digests(self, service, name, shard, ids):

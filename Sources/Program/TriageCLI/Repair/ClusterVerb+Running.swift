@@ -28,6 +28,7 @@ extension ClusterVerb {
   func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout StepOutput) throws {
     func nodes() throws -> [RepairNode] { try repair.nodes(words.operands) }
     func node(_ option: String) throws -> RepairNode { try repair.node(words.required(option)) }
+    _ = try words.list("--trust").map(repair.node)
     // The step may begin the repair, or end it.
     let earlier: String? = repair.restoreLine
     defer { output.restoreLine = repair.restoreLine ?? earlier }

@@ -5,8 +5,17 @@ import WeaviateAdmin
 extension ClusterVerb {
   var syntax: CommandSyntax {
     CommandSyntax(
-      "cluster", rawValue, operands: operands, refused: ClusterArguments.refused,
+      "cluster", rawValue, operands: operands, refused: refused,
       options: ownOptions + OptionGroup.repair)
+  }
+
+  private var refused: [String: String] {
+    var refused: [String: String] = ClusterArguments.refused
+    if self == .fill {
+      refused["--conflicts majority"] =
+        "most replicas can be wrong; name the nodes that are right with --trust SERVICES"
+    }
+    return refused
   }
 
   private var operands: OperandSyntax {
@@ -35,11 +44,14 @@ extension ClusterVerb {
         OptionSyntax(
           name: "--read", summary: "only read the collections whose replicas differ, at ALL"),
         OptionSyntax(
+          name: "--trust", value: .text("SERVICES"),
+          summary: "the nodes whose replicas are right in a conflict, such as A,B (default: ask)"),
+        OptionSyntax(
           name: "--conflicts", value: .choice("CHOICE", ConflictChoice.allCases.map(\.rawValue)),
-          summary: "what to do with objects that only some replicas have deleted (default: ask)"),
+          summary: "what to do with objects that only some replicas have deleted"),
         OptionSyntax(
           name: "--restore", value: .text("PATH"),
-          summary: "only write the objects that were saved in this folder or file again"),
+          summary: "only bring back the objects that were saved in this folder or file"),
         .confirmation,
       ]
     case .load:

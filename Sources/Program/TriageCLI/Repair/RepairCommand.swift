@@ -86,7 +86,8 @@ extension ClusterRepair.Options {
     containers = words.list("--containers")
     isConfirmed = words.has("--yes")
     waivesSnapshot = words.has("--no-backup")
-    conflictChoice = words["--conflicts"].flatMap(ConflictChoice.init)
+    answer.choice = words["--conflicts"].flatMap(ConflictChoice.init)
+    answer.trusted = words.list("--trust")
     timeout = words["--timeout"].flatMap(Double.init)
     let keys = try ClusterKeyOptions(words, commandContext)
     self.keys = { [given = keys.key, usesOwn = keys.usesContainerKeys] node in

@@ -12,6 +12,10 @@ extension ClusterRepair {
     return reader
   }
 
+  func listing(of partition: CopyPartition, on node: RepairNode) throws -> ObjectListing {
+    ObjectListing(try reader(of: node), collection: partition.collection, tenant: partition.tenant)
+  }
+
   /// A copy with the key that each node accepts.
   func copyJob(from sources: [RepairNode], to targets: [RepairNode]) throws -> ClusterCopy {
     var job = ClusterCopy(
@@ -27,10 +31,7 @@ extension ClusterRepair {
     _ partition: CopyPartition, on compared: [RepairNode],
     visit: (ReplicaDifference) throws -> Void = { _ in }
   ) throws -> ReplicaComparison {
-    let listings: [ObjectListing] = try compared.map { node in
-      ObjectListing(
-        try reader(of: node), collection: partition.collection, tenant: partition.tenant)
-    }
+    let listings: [ObjectListing] = try compared.map { try listing(of: partition, on: $0) }
     let factor: Int = try compared.count > 1 ? factor(of: partition.collection, on: compared[0]) : 1
     var walk = ReplicaWalk(
       services: compared.services, listings: listings,
@@ -56,8 +57,10 @@ extension ClusterRepair {
   }
 
   /// What each node lacks or holds in an older version; nil if the replicas agree.
-  func replicaProblem(of partition: CopyPartition) throws -> Pending? {
-    let comparison: ReplicaComparison = try compare(partition, on: nodes)
+  func replicaProblem(of partition: CopyPartition, on compared: [RepairNode]? = nil) throws
+    -> Pending?
+  {
+    let comparison: ReplicaComparison = try compare(partition, on: compared ?? nodes)
     let count: Int = comparison.missingCopies + comparison.outdatedCopies
     guard count > 0 else { return nil }
     return Pending(

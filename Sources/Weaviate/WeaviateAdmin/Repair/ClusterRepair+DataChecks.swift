@@ -23,7 +23,9 @@ extension ClusterRepair {
   /// The first problem with the data, with the count of all replicas that differ.
   func dataProblem(_ check: inout DataCheck) throws -> Pending? {
     let left: Leftovers = try check.leftovers ?? leftovers()
-    (check.leftovers, check.content.isSample) = (left, left.isEmpty)
+    check.leftovers = left
+    // A sample could miss the conflicts that wait for an answer.
+    check.content.isSample = try left.isEmpty && journal().disputed.isEmpty
     var first: Pending?
     for collection in try collections(on: nodes[0]) {
       let (active, inactive) = try tenants(of: collection, on: nodes[0])

@@ -65,9 +65,8 @@ extension ClusterRepair {
       + "the clients stop, "
       + "that node restarts twice, and its search finds nothing meanwhile."
     let deletes: String =
-      "If a replica lacks objects, the clients are stopped during a check for missed deletes, and "
-      + "you are asked about any such objects. "
-      + "Async replication that is already on can bring them back before that."
+      "If the replicas differ, the clients are stopped while they are compared, and you are asked "
+      + "about conflicts. Async replication that is already on can decide them before that."
     var filled: Set<String> = []
     guard (try? leaders(of: nodes).count) == 1, let backlog = try? fillBacklog(skipping: &filled),
       let rooms = try? rooms(for: collections(on: nodes[0]), settingAside: [])

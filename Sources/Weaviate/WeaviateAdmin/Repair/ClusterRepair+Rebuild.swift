@@ -236,7 +236,7 @@ extension ClusterRepair {
     }
   }
 
-  private func writerFailure(_ reason: String) -> RepairError {
+  func writerFailure(_ reason: String) -> RepairError {
     .failed(reason, next: "Stop every program that writes to Weaviate, and run {command} again")
   }
 

@@ -5,9 +5,9 @@ import Weaviate
 
 /// Filling replicas, and letting shards take writes again.
 extension ClusterRepair {
-  /// Makes the replicas that are behind catch up, and then completes partial objects.
+  /// Makes the replicas that are behind catch up, and asks the user about conflicts.
   package func fill() throws {
-    try startFill()
+    let settled: SettledCollections = try startFill()
     guard try isWorkingCluster() else { return }
     var filled: Set<String> = []
     if options.isConfirmed,
@@ -15,22 +15,22 @@ extension ClusterRepair {
     {
       host.log("note: \(problem)")
     }
-    try completePartialObjects(in: collections(on: nodes[0]).filter { $0.factor > 1 })
+    try compareAgain(after: settled)
   }
 
   /// Collections whose replicas are alike keep their settings.
   ///
   /// From 1.38 on a server reports async replication as on, so nothing is sent to it.
-  private func startFill() throws {
+  private func startFill() throws -> SettledCollections {
     let node = try readyNode()
     try finishStart()
     let replicated = try collections(on: node).filter { $0.factor > 1 }
     let journal: RepairJournal = try journal()
     let emptied: [String] = journal.isOpen ? journal.aside : []
     if nodes.contains(where: { $0.isOn("ASYNC_REPLICATION_DISABLED") }) {
-      let cleared = try settleMissedDeletes(in: replicated) { _ in emptied }
-      let all: [CopyPartition] = try replicated.flatMap { try partitions(of: $0, on: node) }
-      return try readAtAll(all, of: replicated, cleared)
+      let settled = try settleDifferences(in: replicated) { _ in emptied }
+      try readAtAll(replicated, settled) { _ in true }
+      return settled
     }
     let off = replicated.filter { !$0.isAsync && (try? areAlike($0)) != true }.map(\.name)
     if !off.isEmpty {
@@ -38,42 +38,30 @@ extension ClusterRepair {
         "enable async replication (background sync), and leave it on, in \(off.joined(separator: ", "))"
       )
     }
-    let others: [CollectionSchema] = replicated.filter { collection in
-      !off.contains(collection.name)
-        && (collection.isAsync || journal.uncheckedCollections.contains(collection.name))
+    let others: [CollectionSchema] = try checkable(replicated.filter { !off.contains($0.name) })
+    let settled = try settleDifferences(in: replicated.filter { off.contains($0.name) } + others) {
+      _ in emptied
     }
-    let mayDiffer: [CollectionSchema] =
-      try replicated.filter { off.contains($0.name) } + checkable(others)
-    let cleared = try settleMissedDeletes(in: mayDiffer) { _ in emptied }
-    guard !off.isEmpty else {
-      return host.logProgress(
-        "the replicas have the same ids and versions, or async replication is already syncing them")
+    if off.isEmpty {
+      host.logProgress("the replicas agree, or async replication is already syncing them")
     }
     for name in off {
-      if !cleared.contains(name) { try requireManualStrategy(in: name) }
+      // Async replication would decide conflicts; a single replica with data has none.
+      guard settled.cleared.contains(name) || emptied.count + 1 >= nodes.count else {
+        host.log("warning: async replication of \(name) stays off until its replicas are compared")
+        continue
+      }
       let before: String = try settingsText(of: name, on: node)
       let after = before.replacing(#""asyncEnabled":false"#, with: #""asyncEnabled":true"#)
       if after == before {
         // Servers before 1.26 have no such setting.
-        let own: [CollectionSchema] = replicated.filter { $0.name == name }
-        try readAtAll(own.flatMap { try partitions(of: $0, on: node) }, of: own, cleared)
+        try readAtAll(replicated.filter { $0.name == name }, settled) { _ in true }
       } else {
         try record { $0.switchedOn = Set($0.switchedOn + [name]).sorted() }
         try require(node, "/v1/schema/\(name)", .put, body: after)
       }
     }
-  }
-
-  /// Fails if async replication would decide the conflicts of a collection that was not checked.
-  private func requireManualStrategy(in name: String) throws {
-    guard DeletionStrategy.isAutomatic(try journal().deletionStrategies[name]),
-      appliesStrategyAtOnce() != true
-    else { return }
-    throw refusal(
-      .replicasSilent,
-      "\(name) cannot be checked for missed deletes, and these nodes may ignore a changed "
-        + "deletionStrategy",
-      next: "Run `logtriage` to see why a node cannot list its objects, and then {command} again")
+    return settled
   }
 
   /// Returns the collections that need no async replication from `fill`; none if the nodes are apart.
@@ -86,7 +74,8 @@ extension ClusterRepair {
     }
     guard let problem else { return selfFilling }
     host.log(
-      "warning: \(problem), so missed deletes were not checked; async replication can undo them")
+      "warning: \(problem), so the replicas were not compared; async replication can decide conflicts"
+    )
     return []
   }
 
@@ -102,10 +91,8 @@ extension ClusterRepair {
       for partition in try partitions(of: collection, on: nodes[0])
       where !filled.contains(partition.displayName) {
         var missing = 0
-        let comparison: ReplicaComparison? = try? compare(partition, on: nodes) { _ in missing += 1
-        }
         // `verify` names a partition that cannot be listed.
-        guard comparison != nil else { continue }
+        guard (try? compare(partition, on: nodes) { _ in missing += 1 }) != nil else { continue }
         if missing == 0 { filled.insert(partition.displayName) }
         lacking += missing
       }
@@ -138,12 +125,7 @@ extension ClusterRepair {
     let copies: [[ShardCopy]] = Array(Dictionary(grouping: files, by: \.shard).values)
     return try inactive == 0
       && copies.allSatisfy { $0.count >= min(collection.factor, nodes.count) }
-      && !active.contains(where: replicasDiffer)
-  }
-
-  /// A replica that cannot be listed is not known to be like the others.
-  private func replicasDiffer(_ partition: CopyPartition) throws -> Bool {
-    do { return try replicaProblem(of: partition) != nil } catch RepairError.failed { return true }
+      && active.allSatisfy { try replicaProblem(of: $0) == nil }
   }
 
   /// Repairs the collections whose replicas differ in their ids, versions or content, at once.
@@ -153,36 +135,32 @@ extension ClusterRepair {
     try wait(for: nodes)
     try finishStart()
     let all = try collections(on: nodes[0]).filter { $0.factor > 1 }
-    let partitions = try all.flatMap { try self.partitions(of: $0, on: nodes[0]) }
-    let unequal = try partitions.filter(replicasDiffer)
-    let names = Set(unequal.map(\.collection)).union(try journal().uncheckedCollections)
-    let cleared = try settleMissedDeletes(in: all.filter { names.contains($0.name) }) { name in
-      emptied[name] ?? []
+    let settled = try settleDifferences(in: all) { emptied[$0] ?? [] }
+    try readAtAll(all.filter { !settled.alike.contains($0.name) }, settled) {
+      try replicaProblem(of: $0) != nil
     }
-    try readAtAll(unequal, of: all, cleared)
-    try completePartialObjects(in: all)
+    try compareAgain(after: settled)
   }
 
-  /// Brings the replicas of these partitions to the newest version of each object.
+  /// Brings the replicas of the chosen partitions to the newest version of each object.
   private func readAtAll(
-    _ partitions: [CopyPartition], of collections: [CollectionSchema], _ cleared: ClearedCollections
+    _ collections: [CollectionSchema], _ settled: SettledCollections,
+    where isChosen: (CopyPartition) throws -> Bool
   ) throws {
-    guard !partitions.isEmpty else { return host.log("no replica has to be read") }
-    let names = Set(partitions.map(\.collection)).sorted().joined(separator: ", ")
+    let chosen = try collections.flatMap { try partitions(of: $0, on: readyNode()) }.filter(
+      isChosen)
+    guard !chosen.isEmpty else { return host.logProgress("no replica is behind") }
+    let names = Set(chosen.map(\.collection)).sorted().joined(separator: ", ")
     let reader = RepairingReader(
       self, try confirm("read \(names) at consistency ALL, which repairs replicas"))
     for collection in collections {
       let inquiry = ReplicaInquiry(collection, with: self)
-      for partition in partitions where partition.collection == collection.name {
-        if let cleared = cleared[partition] { try reader.copyPages(of: cleared, inquiry) }
-        try inquiry.forEachDifference(in: partition) { states in
-          guard try !reader.copyUnlessDeleted(states, in: partition), states.isConflict else {
-            return
-          }
-          throw RepairError.failed(
-            "a replica of \(partition.displayName) has missed a delete",
-            next: "Run `\(command("fill --read --yes"))`")
-        }
+      let isCleared: Bool = settled.cleared.contains(collection.name)
+      for partition in chosen where partition.collection == collection.name {
+        guard try reader.repairLag(of: partition, inquiry, readsPages: isCleared) else { continue }
+        throw RepairError.failed(
+          "the replicas of \(partition.displayName) have a new conflict",
+          next: "Run `\(command("fill --read --yes"))`")
       }
     }
   }

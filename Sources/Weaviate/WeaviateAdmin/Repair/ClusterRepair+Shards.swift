@@ -92,7 +92,7 @@ extension ClusterRepair {
       throw refusal(.replicasDiffer, problem.phrase, next: fillAdvice)
     }
     if let obstacle = try contentObstacle(in: collection) {
-      throw refusal(.replicasDiffer, obstacle.pending.phrase, next: obstacle.next)
+      throw refusal(.replicasDiffer, obstacle.phrase, next: fillAdvice)
     }
     let folder = name.lowercased()
     let holders = try placement(of: collection, on: node).holders

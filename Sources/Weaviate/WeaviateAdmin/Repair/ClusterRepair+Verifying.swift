@@ -58,7 +58,7 @@ extension ClusterRepair {
     if let unaccounted { verdict.shortfalls.append(unaccounted) }
     let vanished: String? = ended.vanishedNote(serveOld: command("serve-old"))
     if let vanished { verdict.shortfalls.append(vanished) }
-    let undecided: [String] = try ConflictBackup.vanished(of: self)
+    let undecided: [String] = try ConflictFolder.vanished(of: self)
     verdict.shortfalls += undecided + ended.guessedSettings
     verdict.remarks += check.unlisted.sorted().prefix(10).map(ReadCheck.remark)
     let holders: [String] = verdict.losses.isEmpty ? [] : nodes.filter(showsOldData).services

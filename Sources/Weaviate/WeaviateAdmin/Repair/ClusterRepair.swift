@@ -21,8 +21,8 @@ package struct ClusterRepair: Sendable {
     package var waivesSnapshot: Bool = false
     /// Whether the engine is on another machine, whose ports are not those of this one.
     package var isRemote = false
-    /// What to do with objects that only some replicas have deleted; nil to ask the user.
-    package var conflictChoice: ConflictChoice?
+    /// What decides conflicts between replicas; if it is empty, the user is asked.
+    package var answer = ConflictAnswer()
     /// The timeout of each wait, in seconds; without one, a wait lasts while its work advances.
     package var timeout: Double?
     /// The API keys to try for a node, in order.

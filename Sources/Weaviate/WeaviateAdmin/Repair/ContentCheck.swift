@@ -9,7 +9,7 @@ struct ContentCheck {
   /// By partition.
   var tallies: [String: (collection: CollectionSchema, tally: ContentTally)] = [:]
   /// By collection, so that its tenants share one request.
-  var placements: [String: ShardPlacement] = [:]
+  var inquiries: [String: ReplicaInquiry] = [:]
 
   var compared: Int { tallies.values.map(\.tally.same).reduce(0, +) }
   /// What the compared objects are called in a message.

@@ -37,9 +37,13 @@ package struct RepairJournal: Equatable, Sendable {
   var awaitsProtection: Bool = false
   /// Whether nodes may have the temporary variable that switches async replication off.
   var pausesReplication: Bool = false
-  /// The collections in which a replica may hold an object that another has deleted.
+  /// The collections whose replicas may have conflicts.
   var disputed: [String] = []
-  /// The folder with the copies of kept objects, while these are written without their references.
+  /// Those of them with an open conflict that a client's read would decide under any strategy.
+  var contested: [String] = []
+  /// By service, when it was away before a start replaced all containers.
+  var outages: [String: String] = [:]
+  /// The folder with the copies of kept objects, until all of these are written.
   var rewrittenFolder: String?
   /// What the steps of the repair found lost, or maybe lost, each as a sentence.
   var notedLosses: [String] = []
@@ -149,7 +153,7 @@ package struct RepairJournal: Equatable, Sendable {
   /// What stopped clients wait for while their reads could undo deletes, as a clause; else nil.
   package var awaitedByClients: String? {
     if isStarting { return "the nodes are back, and the collections are protected" }
-    return disputed.isEmpty ? nil : "missed deletes in \(disputed.listed(max: 3)) are resolved"
+    return disputed.isEmpty ? nil : "conflicts in \(disputed.listed(max: 3)) are resolved"
   }
 
   /// The collections that the next check for missed deletes covers, even if their replicas agree.
@@ -212,6 +216,7 @@ package struct RepairJournal: Equatable, Sendable {
       "ended": number(ended), "generation": number(generation), "revision": number(revision),
       "unmended": .object(unmended.mapValues(number)),
       "deletionStrategies": .object(deletionStrategies.mapValues(JSONValue.string)),
+      "outages": .object(outages.mapValues(JSONValue.string)),
       "uncheckedTenants": .object(uncheckedTenants.mapValues(list)),
       "rewrittenFolder": rewrittenFolder.map(JSONValue.string) ?? .null,
       "access": .object(inventory.access.mapValues(\.json)),
@@ -229,7 +234,7 @@ package struct RepairJournal: Equatable, Sendable {
       "losses": \.notedLosses, "verifiedLosses": \.verifiedLosses, "voters": \.voters,
       "doubtfulLosses": \.doubtfulLosses, "guessedSettings": \.guessedSettings,
       "rebuilding": \.rebuilding, "compressed": \.compressed, "awaited": \.awaited,
-      "alreadyOnVolume": \.alreadyOnVolume, "disputed": \.disputed,
+      "alreadyOnVolume": \.alreadyOnVolume, "disputed": \.disputed, "contested": \.contested,
     ]
   }
 
@@ -268,6 +273,7 @@ extension RepairJournal {
     }
     // They noted only the changed strategies, and not which collections may have conflicts.
     disputed = value["disputed"] == nil ? changedStrategies : disputed.filter(NodeQuery.isPlain)
+    outages = (value["outages"]?.members ?? [:]).compactMapValues(\.string)
     rewrittenFolder = value["rewrittenFolder"]?.string
     vanished = VanishedObjects(journal: value)
     restoreScript = value["restoreScript"]?.string

@@ -2,12 +2,10 @@ import Basics
 import JSON
 import Weaviate
 
-/// The values of a collection's `deletionStrategy` that a repair sets.
+/// The values of a collection's `deletionStrategy`.
 enum DeletionStrategy {
   /// A read of an object that only some replicas have deleted fails, and changes nothing.
   static let manual: String = "NoAutomatedResolution"
-  /// The later change wins; a REST batch delete has no time, so it always loses.
-  static let timeBased: String = "TimeBasedResolution"
 
   /// Whether the server decides conflicts by itself, which can undo a delete or a later write.
   static func isAutomatic(_ strategy: String?) -> Bool { ![nil, "", manual].contains(strategy) }
@@ -57,16 +55,19 @@ extension ClusterRepair {
     let earlier: String? = try journal().deletionStrategies[name]
     try record { $0.deletionStrategies[name] = earlier ?? current }
     host.log("setting the deletionStrategy of \(name) to \(strategy)")
-    try putSettings(changed, of: name, on: node) {
+    let response: HTTPResponse
+    do {
+      response = try send(node, "/v1/schema/\(name)", .put, body: changed)
+    } catch RepairError.refused(let kind, let reason, let next) {
+      try record { $0.deletionStrategies[name] = earlier }
+      throw RepairError.refused(kind, reason, next: next)
+    }
+    guard response.status != 200 else { return }
+    // The note is taken back only where the server has certainly changed nothing.
+    if (400..<500).contains(response.status), try settingsText(of: name, on: node) != changed {
       try record { $0.deletionStrategies[name] = earlier }
     }
-  }
-
-  /// Sends the settings back unchanged; only under RBAC can a key delete objects, but not do that.
-  func requirePermissionToChangeSettings(of name: String) throws {
-    guard nodes.contains(where: \.hasRBAC) else { return }
-    let node: RepairNode = try readyNode()
-    try putSettings(settingsText(of: name, on: node), of: name, on: node) {}
+    throw RepairError.unexpected(node.answer(response, to: .put, "/v1/schema/\(name)"))
   }
 
   /// The text is sent back as it came, since a parser would round large numbers.
@@ -76,26 +77,6 @@ extension ClusterRepair {
       throw RepairError.unexpected("\(node.service) does not return the settings of \(name)")
     }
     return String(decoding: settings.body, as: UTF8.self)
-  }
-
-  /// `ifRejected` runs only where the server has certainly changed nothing.
-  private func putSettings(
-    _ text: String, of name: String, on node: RepairNode, ifRejected: () throws -> Void
-  ) throws {
-    let response: HTTPResponse
-    do {
-      response = try send(node, "/v1/schema/\(name)", .put, body: text)
-    } catch RepairError.refused(let kind, let reason, let next) {
-      try ifRejected()
-      throw RepairError.refused(kind, reason, next: next)
-    }
-    guard response.status != 200 else { return }
-    if (400..<500).contains(response.status),
-      try settingsText(of: name, on: node) != text
-    {
-      try ifRejected()
-    }
-    throw RepairError.unexpected(node.answer(response, to: .put, "/v1/schema/\(name)"))
   }
 
   // MARK: Restoring it
@@ -129,7 +110,11 @@ extension ClusterRepair {
   /// The replicas of the chosen collections must agree. That says nothing about an inactive tenant:
   /// it may be the only one in which a client deleted objects while a node was down.
   func restoreDeletionStrategies(where isChosen: (String) -> Bool = { _ in true }) throws {
-    try record { $0.disputed.removeAll(where: isChosen) }
+    try record { journal in
+      journal.disputed.removeAll(where: isChosen)
+      journal.contested.removeAll(where: isChosen)
+      if journal.disputed.isEmpty { journal.outages = [:] }
+    }
     let journal: RepairJournal = try journal()
     guard !journal.deletionStrategies.isEmpty else { return }
     let schema: [CollectionSchema] = try collections(on: readyNode())

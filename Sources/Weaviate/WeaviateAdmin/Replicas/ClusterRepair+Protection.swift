@@ -27,9 +27,9 @@ extension ClusterRepair {
       next:
         "If all nodes can start, run `\(command("up --no-recreate --yes"))`, and then {command} "
         + "again. If not, stop all clients, set \(Self.replicationSwitch)=true for all nodes (it works "
-        + "from 1.26.14, 1.27.11 and 1.28.5), and run `\(command("up --yes", nodes.services))`, "
+        + "from 1.26.14, 1.27.11 and 1.28.5) and \(Self.overridesSwitch)=false, and run `\(command("up --yes", nodes.services))`, "
         + "which may fail. Run {command} again, and `\(command("fill --read --yes"))`. Before you "
-        + "remove the variable, stop the nodes, and before 1.38 delete each shard's hashtree*/*.ht")
+        + "undo those settings, stop the nodes, and before 1.38 delete each shard's hashtree*/*.ht")
   }
 
   /// Sets the manual strategy where it is needed, and stops the clients unless that is in force.
@@ -74,7 +74,7 @@ extension ClusterRepair {
   /// The one rule for clients: none may run while this holds.
   func canReadsDecide() throws -> Bool {
     let journal: RepairJournal = try journal()
-    guard !journal.isStarting else { return true }
+    guard !journal.isStarting, journal.contested.isEmpty else { return true }
     guard !journal.disputed.isEmpty else { return false }
     guard let schema = ownCollections() else { return true }
     let open: [CollectionSchema] = schema.filter { journal.disputed.contains($0.name) }

@@ -16,9 +16,6 @@ enum StartExposure {
 ///
 /// The order of the steps was tested on real servers; see `Repairs.md`.
 extension ClusterRepair {
-  /// Nodes that were told to stop together end within this time of each other.
-  private static let jointStopSeconds = 30.0
-
   func exposureOfStart() throws -> StartExposure {
     let journal: RepairJournal = try journal()
     guard nodes.count > 1, !journal.isOpen else { return .none }
@@ -43,7 +40,7 @@ extension ClusterRepair {
     let ends: [Timestamp] = stopped.compactMap { $0?["FinishedAt"]?.string }
       .filter { !$0.hasPrefix("0001") }.compactMap { Timestamp(rfc3339: $0) }
     guard let first = ends.min(), let last = ends.max() else { return false }
-    return ends.count < nodes.count || last.seconds(since: first) > Self.jointStopSeconds
+    return ends.count < nodes.count || last.isWellAfter(first)
   }
 
   /// What the user has to know before a start; it changes nothing.
@@ -90,6 +87,18 @@ extension ClusterRepair {
         "\(start) \(old.image) cannot switch async replication off",
         "Upgrade to the last patch of that release, and run `\(command("up --yes"))`")
     }
+    let overridden: [RepairNode] = try nodes.filter { node in
+      // A variable that the compose file lacks may come from the image.
+      let source =
+        node.environment[Self.overridesSwitch] == nil ? try settings(ofContainer: node) : node
+      return source?.isOn(Self.overridesSwitch) == true
+    }
+    guard overridden.isEmpty else {
+      throw try refused(
+        "\(start) the runtime overrides of \(overridden.list) can keep async replication on",
+        "Set \(Self.overridesSwitch)=false for them, which switches all overrides off, and run "
+          + "`\(command("up --yes"))`. Set it back after `\(command("fill --read --yes"))`")
+    }
     do {
       try requireRecreatable(nodes)
     } catch RepairError.refused(.noNodeName, let reason, let next) {
@@ -118,7 +127,12 @@ extension ClusterRepair {
 
   /// Stops the clients, and starts all nodes in new containers with async replication off.
   func startWithoutReplication(_ part: PartialStart) throws {
-    try record { ($0.awaitsProtection, $0.pausesReplication) = (true, true) }
+    let away: [String: String] = try outages().away
+    try record { journal in
+      // The new containers know nothing of earlier stops.
+      if !journal.pausesReplication { journal.outages = away }
+      (journal.awaitsProtection, journal.pausesReplication) = (true, true)
+    }
     try holdClients()
     var all: PartialStart = part
     (all.renewed, all.restarted) = (nodes, [])

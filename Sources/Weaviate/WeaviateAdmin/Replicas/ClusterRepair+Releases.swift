@@ -6,6 +6,8 @@ import Weaviate
 /// How the releases of Weaviate differ in their replication and their indexes.
 extension ClusterRepair {
   static let replicationSwitch: String = "ASYNC_REPLICATION_DISABLED"
+  /// With it, a line in a file outranks `replicationSwitch`, and can change while a node runs.
+  static let overridesSwitch: String = "RUNTIME_OVERRIDES_ENABLED"
 
   /// What a node answers, or else what its image is called; nil if neither tells.
   func release(of node: RepairNode) -> SoftwareVersion? {
@@ -46,11 +48,17 @@ extension ClusterRepair {
     try nodes.contains { node in
       let release: SoftwareVersion? = release(of: node)
       let isOff: Bool =
-        try node.isOn(Self.replicationSwitch) && Self.readsReplicationSwitch(release)
-        && settings(ofContainer: node)?.isOn(Self.replicationSwitch) == true
+        try Self.readsReplicationSwitch(release) && node.hasReplicationOff
+        && settings(ofContainer: node)?.hasReplicationOff == true
       return !isOff && !release.isKnown(in: "<1.26")
         && (isEnabled || Self.alwaysReplicates(release))
     }
+  }
+}
+
+extension RepairNode {
+  fileprivate var hasReplicationOff: Bool {
+    isOn(ClusterRepair.replicationSwitch) && !isOn(ClusterRepair.overridesSwitch)
   }
 }
 

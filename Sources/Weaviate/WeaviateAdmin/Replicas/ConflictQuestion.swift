@@ -2,103 +2,108 @@ import Basics
 import Findings
 import WeaviateCopy
 
-/// Shows the conflicts to the user, and collects a decision for each group; `--yes` is none.
+/// Shows the facts of all conflicts, and asks once which replicas are right; `--yes` is no answer.
 struct ConflictQuestion {
-  private enum Answer {
-    case thisGroup(DeleteConflict.Resolution?)
-    case allProposals
-  }
-
   let repair: ClusterRepair
   let backup: ConflictBackup
+  let outages: NodeOutages
 
-  private static let maxLines = 30
+  private static let maxGroups = 5
   private static let maxTries = 5
-  private static let doubt =
-    "A proposal by majority can be wrong after writes at ONE, if several nodes missed a delete, "
-    + "or if clients read the objects under an automatic deletionStrategy"
+  private static let doubt = "A write at ONE may exist only on another node"
 
   /// By key, what to do; a conflict without an entry stays open.
-  ///
-  /// `hashed` are the `blobHash` properties that the objects have.
-  func decisions(for conflicts: [DeleteConflict], hashed: [String]) throws
-    -> [String: DeleteConflict.Resolution]
-  {
-    var decisions: [String: DeleteConflict.Resolution] = backup.marks
-    let groups = ConflictGroup.all(in: conflicts.filter { decisions[$0.key] == nil })
-    introduce(groups, hashed: hashed)
-    var choice: ConflictChoice? = repair.options.conflictChoice
-    for (index, group) in groups.enumerated() {
-      var resolution: DeleteConflict.Resolution?
-      if choice == nil {
-        switch try ask(about: group, number: index + 1, of: groups.count) {
-        case .thisGroup(let answer): resolution = answer
-        case .allProposals: choice = .majority
-        case nil: throw refusal(leavingOpen: conflicts)
-        }
-      }
-      if let choice { resolution = choice.resolution(proposed: group.proposal) }
-      for conflict in group.conflicts { decisions[conflict.key] = resolution }
+  func decisions(hasCentroid: Bool) throws -> [String: Conflict.Decision] {
+    var decisions: [String: Conflict.Decision] = [:]
+    for conflict in backup.conflicts {
+      decisions[conflict.key] = backup.marks[conflict.key].flatMap(conflict.decision)
     }
+    let rest: [Conflict] = backup.conflicts.filter { decisions[$0.key] == nil }
+    introduce(rest, hasCentroid: hasCentroid)
+    var answer: ConflictAnswer = repair.options.answer
+    if answer.isEmpty, !rest.isEmpty { answer = try ask(about: rest) }
+    for conflict in rest { decisions[conflict.key] = conflict.decision(by: answer) }
     return decisions
   }
 
   /// The end of a command that leaves these conflicts as they are.
-  func refusal(leavingOpen open: [DeleteConflict]) -> RepairError {
+  func refusal(leavingOpen open: [Conflict]) -> RepairError {
+    func run(_ option: String, _ value: String) -> String {
+      "`\(repair.command("fill --read --yes", [option, value]))`"
+    }
     let names: String = open.map(\.partition.collection).distinct().listed(max: 5)
-    let hasProposal: Bool = open.contains { $0.proposal.resolution != nil }
-    let choices: [ConflictChoice] = hasProposal ? ConflictChoice.allCases : [.keep, .delete]
-    let commands: [String] = choices.map { choice in
-      let line: String = repair.command("fill --read --yes --conflicts \(choice.rawValue)")
-      let effect: String = choice == .majority ? "accept the proposals" : "\(choice.rawValue) all"
-      return "`\(line)` to \(effect)"
+    let stayed = ConflictAnswer(trusted: outages.stayedUp)
+    var next: String =
+      open.contains { $0.decision(by: stayed) != nil }
+      ? "To trust the nodes that stayed up, run "
+        + "\(run("--trust", stayed.trusted.joined(separator: ","))). \(Self.doubt)"
+      : "Run \(run("--trust", "SERVICES")) with nodes that missed no write, and that agree. "
+        + Self.doubt
+    let hasDeletes: Bool = open.contains { !$0.states.deletes.isEmpty }
+    if hasDeletes {
+      next +=
+        ". Objects that a replica has deleted can also be kept with \(run("--conflicts", "keep")), "
+        + "or deleted with \(run("--conflicts", "delete"))"
     }
-    let doubt: String = hasProposal ? Self.doubt : "Only you can tell whether they should exist"
     return repair.refusal(
-      .missedDeletes,
-      "some replicas of \(names) still hold \(Phrase.count(open.count, "object")) that others "
-        + "have deleted; copies are saved in \(backup.folder)",
-      next: "\(doubt). Run \(commands.joined(separator: ", or ")). To decide one by one, run "
-        + "that on a terminal without --conflicts, or first write keep or delete into the first "
-        + "column of \(backup.indexPath). Then continue with {repair}")
+      hasDeletes ? .missedDeletes : .replicasDiffer,
+      "the replicas of \(names) still disagree about \(Phrase.count(open.count, "object")); all "
+        + "versions are saved in \(backup.folder.path)",
+      next: "\(next). To decide one by one, first write a node, keep or delete into the first "
+        + "column of \(backup.folder.indexPath). Then continue with {repair}")
   }
 
-  private func introduce(_ groups: [ConflictGroup], hashed: [String]) {
+  private func introduce(_ conflicts: [Conflict], hasCentroid: Bool) {
     let host: any RepairHost = repair.host
-    host.log("some replicas hold objects that others have deleted:")
-    for group in groups.prefix(Self.maxLines) { host.log("  \(group.line)") }
-    if groups.count > Self.maxLines {
-      host.log("  and \(Phrase.count(groups.count - Self.maxLines, "more group"))")
+    host.log("the replicas disagree about \(Phrase.count(backup.conflicts.count, "object")):")
+    for outage in outages.phrases { host.log("  \(outage)") }
+    let groups: [[Conflict]] = Dictionary(grouping: conflicts) { conflict in
+      [conflict.partition.displayName] + conflict.states.facts.map(\.phrase)
+    }.values.sorted { ($1.count, $0[0].key) < ($0.count, $1[0].key) }
+    for line in groups.prefix(Self.maxGroups).flatMap(Self.lines) { host.log("  \(line)") }
+    if groups.count > Self.maxGroups {
+      host.log("  and \(Phrase.count(groups.count - Self.maxGroups, "more group"))")
     }
-    if !backup.marks.isEmpty {
-      host.log("  \(Phrase.count(backup.marks.count, "object")) that you have marked in the index")
+    if case let marked = backup.conflicts.count - conflicts.count, marked > 0 {
+      host.log("  \(Phrase.count(marked, "object")) that you have marked in the index")
     }
-    host.log("copies are saved in \(backup.folder), and listed in \(backup.indexPath)")
-    let hashes: String = hashed.isEmpty ? "" : " and the blobHash in \(hashed.listed(max: 5))"
     host.log(
-      "a deleted object can be restored from its copy, except for its creation time\(hashes); a "
-        + "kept one that has to be written again gets a new creation time too")
+      "all versions are saved in \(backup.folder.path), and listed in \(backup.folder.indexPath)")
+    host.log(
+      "a kept object gets a new creation time if a replica lacks it"
+        + (hasCentroid ? ", and its centroid is always computed anew" : ""))
   }
 
-  /// Nil without a terminal, at the end of its input, or after several mistyped answers.
-  private func ask(about group: ConflictGroup, number: Int, of count: Int) throws -> Answer? {
-    let prompt: String =
-      "Type \"keep\", \"delete\" or \"skip\" for this group, or \"majority\" to accept the "
-      + "proposals of this and all further groups: "
-    let opening: String =
-      number == 1 ? "\(Self.doubt).\nStopped clients stay stopped until you have answered.\n" : ""
-    var question: String = "\(opening)[\(number)/\(count)] \(group.line).\n\(prompt)"
+  /// What each replica has of some objects that all have the same facts.
+  private static func lines(of group: [Conflict]) -> [String] {
+    let (partition, example) = (group[0].partition, group[0].states)
+    let objects: String = Phrase.count(group.count, "object")
+    return ["\(partition.displayName): \(objects), such as \(example.id)"]
+      + example.facts.map { service, phrase in
+        let times = group.compactMap { $0.states.writes[service] }.map(Timestamp.init(ofVersion:))
+        let period: String? = Phrase.period(times.min(), times.max())
+        return "  \(phrase)" + (period.map { ", written \($0)" } ?? "")
+      }
+  }
+
+  /// The answer is empty without a terminal, at the end of its input, or after several mistakes.
+  private func ask(about conflicts: [Conflict]) throws -> ConflictAnswer {
+    let stayed: String = outages.stayedUp.joined(separator: ",")
+    let choices: String =
+      conflicts.contains { !$0.states.deletes.isEmpty }
+      ? "\"keep\" or \"delete\" for the objects that a replica has deleted, " : ""
+    let prompt: String = "Type the nodes to trust, \(choices)or \"skip\": "
+    var question: String =
+      "Nothing in the replicas tells which is right. "
+      + (stayed.isEmpty ? "" : "These nodes stayed up: \(stayed). \(Self.doubt). ")
+      + "Stopped clients stay stopped until you have answered.\n\(prompt)"
     for _ in 0..<Self.maxTries {
       let typed: String? = repair.host.ask(question)
       guard !repair.host.isInterrupted else { throw RepairError.interrupted }
-      guard let word = typed?.filter({ !$0.isWhitespace && $0 != "\"" }) else { return nil }
-      if let resolution = DeleteConflict.Resolution(rawValue: word) {
-        return .thisGroup(resolution)
-      }
-      if word == "skip" { return .thisGroup(nil) }
-      if word == ConflictChoice.majority.rawValue { return .allProposals }
+      guard let typed, typed.filter(\.isLetter) != "skip" else { break }
+      if let answer = ConflictAnswer(typed, services: repair.nodes.services) { return answer }
       question = prompt
     }
-    return nil
+    return ConflictAnswer()
   }
 }

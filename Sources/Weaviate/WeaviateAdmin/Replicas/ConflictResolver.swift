@@ -4,123 +4,113 @@ import JSON
 import Weaviate
 import WeaviateCopy
 
-/// Saves conflicting objects, asks the user, and then deletes or keeps each; no client may write.
+/// Asks the user about saved conflicts, and then keeps or deletes each; no client may write.
 struct ConflictResolver {
-  /// What the user's decisions come to.
-  private struct Plan {
-    var deleted: [DeleteConflict] = []
-    /// Kept by a write of the saved copy.
-    var written: [DeleteConflict] = []
-    /// Kept by a read under `TimeBasedResolution`, which changes neither times nor hashes.
-    var read: [DeleteConflict] = []
-    var open: [DeleteConflict] = []
+  /// The conflicts without a decision, or with one that cannot be applied safely.
+  private(set) var open: [Conflict] = []
+  private var decisions: [String: Conflict.Decision]
+  private let question: ConflictQuestion
+
+  private static let change = "has changed since it was saved, so nothing was deleted"
+
+  private var repair: ClusterRepair { question.repair }
+  private var backup: ConflictBackup { question.backup }
+
+  /// The end of the command if conflicts stay open.
+  var refusal: RepairError? { open.isEmpty ? nil : question.refusal(leavingOpen: open) }
+
+  /// Collects the decisions, and changes nothing.
+  init(asking backup: ConflictBackup, with repair: ClusterRepair) throws {
+    question = ConflictQuestion(repair: repair, backup: backup, outages: try repair.outages())
+    var hasCentroid = false
+    try backup.folder.forEachFile {
+      hasCentroid = hasCentroid || $0.contains(where: \.hasCentroid)
+    }
+    decisions = try question.decisions(hasCentroid: hasCentroid)
+    try withdrawUnsafeDecisions()
+    open = backup.conflicts.filter { decisions[$0.key] == nil }
   }
 
-  let repair: ClusterRepair
-  let consent: ClusterRepair.Consent
-  /// The inquiry of each collection.
-  let inquiries: [String: ReplicaInquiry]
-  /// The collections that may have further conflicts, such as those of inactive tenants.
-  let partlyChecked: Set<String>
+  /// A write would hash a `blobHash` again, and its check of a reference repairs that object.
+  private mutating func withdrawUnsafeDecisions() throws {
+    var hashed: [String] = []
+    var referrers: [String: [String]] = [:]
+    try backup.folder.forEachFile { [decisions] objects in
+      for object in objects {
+        guard case .keep(let service) = decisions[object.key], object.replicas.contains(service)
+        else { continue }
+        if !object.omittedProperties.isEmpty { hashed.append(object.key) }
+        for key in object.referencedKeys { referrers[key, default: []].append(object.key) }
+      }
+    }
+    for key in hashed { decisions[key] = nil }
+    var undecided: [String] = backup.conflicts.map(\.key).filter { decisions[$0] == nil }
+    var waiting = 0
+    while let key = undecided.popLast() {
+      for referrer in referrers[key] ?? [] where decisions.removeValue(forKey: referrer) != nil {
+        undecided.append(referrer)
+        waiting += 1
+      }
+    }
+    let reasons: [(Int, String)] = [
+      (hashed.count, "a write would lose a blobHash; import them again at consistency level ALL"),
+      (waiting, "they refer to conflicts that stay open"),
+    ]
+    for (count, reason) in reasons where count > 0 {
+      repair.host.log("warning: \(Phrase.count(count, "object")) cannot be kept, because \(reason)")
+    }
+  }
 
-  /// Returns the conflicts that stay open, with the refusal that tells the user about them.
-  func resolve(_ found: [DeleteConflict]) throws -> (open: [DeleteConflict], end: RepairError?) {
-    let backup = try ConflictBackup(saving: found, with: repair)
-    var saved: Set<String> = []
-    var hashed: [String: [String]] = [:]
-    try backup.files.forEachFile { objects in
-      saved.formUnion(objects.map(\.key))
-      for object in objects where !object.omittedProperties.isEmpty {
-        hashed[object.key] = object.omittedProperties
+  /// Writes the kept objects, and then deletes the others.
+  func apply(_ inquiries: [String: ReplicaInquiry], _ consent: ClusterRepair.Consent) throws {
+    let decided: [Conflict] = backup.conflicts.filter { decisions[$0.key] != nil }
+    var kept: [String: String] = [:]
+    var deleted: [Conflict] = []
+    for conflict in try stillHeld(decided, inquiries) {
+      if case .keep(let service) = decisions[conflict.key] {
+        kept[conflict.key] = service
+      } else {
+        deleted.append(conflict)
       }
     }
-    let question = ConflictQuestion(repair: repair, backup: backup)
-    let decisions: [String: DeleteConflict.Resolution] = try question.decisions(
-      for: found, hashed: Set(hashed.values.joined()).sorted())
-    let remaining: [DeleteConflict] = try stillHeld(found, saved: saved)
-    let plan: Plan = try plan(for: remaining, decisions, hashed: Set(hashed.keys))
-    if !plan.deleted.isEmpty {
-      for name in plan.read.map(\.partition.collection).distinct() {
-        try repair.requirePermissionToChangeSettings(of: name)
+    guard !decided.isEmpty else { return }
+    try backup.folder.record(kept: kept, deleted: deleted.map(\.key))
+    repair.host.log(
+      "keeping \(Phrase.count(kept.count, "object")), and deleting \(Phrase.number(deleted.count)); "
+        + "`\(backup.folder.restoreCommand())` brings back what that overwrites or deletes")
+    if !kept.isEmpty {
+      try repair.record { $0.rewrittenFolder = backup.folder.path }
+      guard try repair.finishRewrite(consent) == 0 else {
+        throw repair.writerFailure("an object \(Self.change)")
       }
     }
-    try backup.settle(found.filter { decisions[$0.key] == .delete })
-    try delete(plan.deleted, backup)
-    try keep(plan.written, backup)
-    try keepByReading(plan.read, backup)
-    try backup.settle(plan.written + plan.read)
-    return (plan.open, plan.open.isEmpty ? nil : question.refusal(leavingOpen: plan.open))
+    try ConflictFolder.settle(decided.map(\.key).filter { decisions[$0] == .delete }, of: repair)
+    try deleted.forEach(delete)
   }
 
   /// Asks the replicas again: objects expire, and other clients may write while the question is open.
-  private func stillHeld(_ conflicts: [DeleteConflict], saved: Set<String>) throws
-    -> [DeleteConflict]
+  private func stillHeld(_ conflicts: [Conflict], _ inquiries: [String: ReplicaInquiry]) throws
+    -> [Conflict]
   {
-    var held: [DeleteConflict] = []
-    for group in ConflictGroup.all(in: conflicts) {
-      let partition: CopyPartition = group.conflicts[0].partition
-      guard let inquiry = inquiries[partition.collection] else { continue }
-      let present = try inquiry.states(of: group.conflicts.map(\.states.id), in: partition)
-      for (conflict, states) in zip(group.conflicts, present) where !states.writes.isEmpty {
-        guard saved.contains(conflict.key), states.lastWrite == conflict.states.lastWrite,
+    var held: [Conflict] = []
+    for group in Dictionary(grouping: conflicts, by: \.partition.displayName).values {
+      let partition: CopyPartition = group[0].partition
+      let present = try inquiries[partition.collection]?.times(
+        of: group.map(\.states.id), in: partition)
+      for (conflict, states) in zip(group, present ?? []) where !states.writes.isEmpty {
+        guard states.lastWrite <= conflict.states.lastWrite,
           states.lastDelete <= conflict.states.lastDelete
-        else { throw conflict.changeError }
+        else { throw repair.writerFailure("the object \(states.id) \(Self.change)") }
         held.append(conflict)
       }
     }
-    return held
-  }
-
-  /// `TimeBasedResolution` decides every conflict of a collection, and lets a later delete win.
-  private func plan(
-    for conflicts: [DeleteConflict], _ decisions: [String: DeleteConflict.Resolution],
-    hashed: Set<String>
-  ) throws -> Plan {
-    var plan = Plan()
-    plan.deleted = conflicts.filter { decisions[$0.key] == .delete }
-    plan.open = conflicts.filter { decisions[$0.key] == nil }
-    let kept: [DeleteConflict] = conflicts.filter { decisions[$0.key] == .keep }
-    guard !kept.isEmpty else { return plan }
-    func losesByTime(_ conflict: DeleteConflict) -> Bool {
-      conflict.states.lastDelete >= conflict.states.lastWrite
-    }
-    let stuck: [DeleteConflict] = kept.filter { losesByTime($0) && hashed.contains($0.key) }
-    let undecided: Set<String> = partlyChecked.union(
-      (plan.open + stuck).map(\.partition.collection))
-    let canRead: Bool = repair.appliesStrategyAtOnce() == true
-    var unwritable = 0
-    for conflict in kept {
-      if canRead, !undecided.contains(conflict.partition.collection), !losesByTime(conflict) {
-        plan.read.append(conflict)
-      } else if hashed.contains(conflict.key) {
-        plan.open.append(conflict)
-        unwritable += 1
-      } else {
-        plan.written.append(conflict)
-      }
-    }
-    if unwritable > 0 {
-      repair.host.log(
-        "warning: \(Phrase.count(unwritable, "object")) cannot be kept yet, because a write of the "
-          + "copy would lose its blobHash. Decide the other conflicts and activate all tenants, or "
-          + "import those objects again")
-    }
-    return plan
-  }
-
-  private func delete(_ conflicts: [DeleteConflict], _ backup: ConflictBackup) throws {
-    guard !conflicts.isEmpty else { return }
-    try backup.recordDeletion(of: conflicts)
-    repair.host.log(
-      "deleting \(Phrase.count(conflicts.count, "object")); `\(backup.restoreCommand)` restores them"
-    )
-    for conflict in conflicts { try delete(conflict) }
+    return held.sorted { $0.key < $1.key }
   }
 
   /// Gives the holders the time of the other replicas, since reads fail while those times differ.
-  private func delete(_ conflict: DeleteConflict) throws {
+  private func delete(_ conflict: Conflict) throws {
     let (partition, states) = (conflict.partition, conflict.states)
-    let node: RepairNode = try repair.node(states.newestHolders[0])
+    let node: RepairNode = try repair.node(states.holders[0])
     let filter: JSONOutput = .members([
       "path": .strings(["id"]), "operator": .string("Equal"), "valueText": .string(states.id),
     ])
@@ -134,23 +124,7 @@ struct ConflictResolver {
     guard JSONValue(response.body)?["results"]?["successful"]?.integer != 1 else { return }
     // After a kill, a filter can miss a stored object.
     try repair.sendUntilAnswered(node, partition.pathAtAll(ofObject: states.id), .delete) {
-      answer in
-      answer.isSuccess || answer.status == 404
+      $0.isSuccess || $0.status == 404
     }
-  }
-
-  private func keepByReading(_ conflicts: [DeleteConflict], _ backup: ConflictBackup) throws {
-    for name in conflicts.map(\.partition.collection).distinct() {
-      try repair.setDeletionStrategy(DeletionStrategy.timeBased, of: [name])
-    }
-    try conflicts.forEach(RepairingReader(repair, consent).keep)
-    try keep(conflicts, backup)
-  }
-
-  /// Writes the saved copy of each object that a replica does not have in that form.
-  private func keep(_ conflicts: [DeleteConflict], _ backup: ConflictBackup) throws {
-    guard !conflicts.isEmpty else { return }
-    repair.host.log("keeping \(Phrase.count(conflicts.count, "object"))")
-    try repair.write(backup.files, only: Set(conflicts.map(\.key)), to: .keep, consent)
   }
 }

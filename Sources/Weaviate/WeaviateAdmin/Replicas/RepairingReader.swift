@@ -26,37 +26,37 @@ struct RepairingReader {
       && !path.contains("consistency_level=ONE") && !path.contains("node_name=")
   }
 
-  /// Copies an object's newest version to all replicas; false, and no read, if one has deleted it.
-  func copyUnlessDeleted(_ object: ReplicaStates, in partition: CopyPartition) throws -> Bool {
-    guard object.deletes.isEmpty else { return false }
-    try readObject(object, in: partition)
-    return true
-  }
-
-  /// Copies an object to the replicas that deleted it, under `TimeBasedResolution`.
-  func keep(_ conflict: DeleteConflict) throws {
-    try readObject(conflict.states, in: conflict.partition)
+  /// Copies the newest version of each lagging object to all replicas, and reads no conflict.
+  ///
+  /// Only a partition without conflicts may be read in pages. Returns whether it has met one.
+  @discardableResult
+  func repairLag(of partition: CopyPartition, _ inquiry: ReplicaInquiry, readsPages: Bool) throws
+    -> Bool
+  {
+    // A node without the shard would pass objects on without their vectors.
+    if readsPages, try inquiry.isOnEveryNode(partition) { try copyPages(of: partition) }
+    var hasConflict = false
+    try inquiry.forEachDifference(in: partition) { states in
+      guard states.kind == .lag, let holder = states.leadingHolder else {
+        return hasConflict = true
+      }
+      let path: String = partition.pathAtAll(ofObject: states.id)
+      try repair.sendUntilAnswered(repair.node(holder), path, permit: Permit()) {
+        [200, 404].contains($0.status)
+      }
+    }
+    return hasConflict
   }
 
   /// Copies all objects of each node to the others, many times faster than single reads.
-  ///
-  /// A node without the shard would pass objects on without their vectors, so it does nothing unless
-  /// every node has all shards. It also leaves to single reads whatever a failed page has not copied.
-  func copyPages(of cleared: ClearedPartition, _ inquiry: ReplicaInquiry) throws {
-    guard try inquiry.isOnEveryNode(cleared.partition) else { return }
+  private func copyPages(of partition: CopyPartition) throws {
     do {
       for node in repair.nodes where !node.isOn("DISABLE_GRAPHQL") {
-        try readPages(of: cleared.partition, through: node)
+        try readPages(of: partition, through: node)
       }
     } catch RepairError.failed(let reason, _) {
       repair.host.log("note: \(reason); reading the differing objects one by one instead")
     }
-  }
-
-  private func readObject(_ object: ReplicaStates, in partition: CopyPartition) throws {
-    let node: RepairNode = try repair.node(object.newestHolders.first ?? "")
-    let path: String = partition.pathAtAll(ofObject: object.id)
-    try repair.sendUntilAnswered(node, path, permit: Permit()) { [200, 404].contains($0.status) }
   }
 
   private func readPages(of partition: CopyPartition, through node: RepairNode) throws {

@@ -7,10 +7,9 @@ import WeaviateCopy
 /// The request goes to a node's CLUSTER_DATA_BIND_PORT. Old servers answer it by creating a missing
 /// shard or loading a tenant, so only the holders of a shard are asked, and only about active tenants.
 final class ReplicaInquiry {
-  /// Why there is no answer.
+  /// Why there is no answer yet.
   private struct Silence: Error {
     var reason: String
-    var isFinal: Bool = false
   }
 
   /// A node as its running container is set up.
@@ -24,6 +23,7 @@ final class ReplicaInquiry {
   private let repair: ClusterRepair
   private var knownMembers: [Member]?
   private var knownPlacement: ShardPlacement?
+  private var knownReliable: [String]?
 
   private static let maxIDsPerRequest = 1000
 
@@ -40,28 +40,72 @@ final class ReplicaInquiry {
       && shards.values.allSatisfy { $0.count == count }
   }
 
-  /// Compares the listings, and visits the states of each object that differs.
+  /// The ways to the replicas of a partition; no node is asked by name for a shard that it lacks.
+  func contents(of partition: CopyPartition, on nodes: [RepairNode]) throws -> ReplicaContents {
+    let isReplicated: Bool = nodes.count > 1 && collection.factor > 1
+    let holders: [Set<String>] = isReplicated ? Array(try shards(of: partition).values) : []
+    return ReplicaContents(
+      try (isReplicated ? nodes : [nodes[0]]).map { node in
+        let holdsAll: Bool = !holders.isEmpty && holders.allSatisfy { $0.contains(node.name ?? "") }
+        return .init(try repair.listing(of: partition, on: node), name: holdsAll ? node.name : nil)
+      })
+  }
+
+  /// Compares the content of all objects, and visits the states of each lag or conflict.
   func forEachDifference(in partition: CopyPartition, _ visit: (ReplicaStates) throws -> Void)
     throws
   {
-    var lacked: [String] = []
-    try repair.compare(partition, on: repair.nodes) { difference in
-      guard difference.versions.contains(nil) else {
-        // Every replica lists the object, so none has deleted it.
-        let times = zip(repair.nodes.services, difference.versions.compactMap { $0 })
-        let writes: [String: Int] = Dictionary(times, uniquingKeysWith: max)
-        return try visit(ReplicaStates(id: difference.id, writes: writes))
-      }
-      lacked.append(difference.id)
-      guard lacked.count == Self.maxIDsPerRequest else { return }
-      try states(of: lacked, in: partition).forEach(visit)
-      lacked = []
+    let services: [String] = repair.nodes.services
+    var walk = ContentWalk(try repair.nodes.map { try repair.listing(of: partition, on: $0) })
+    var reported = 0
+    func nextPage() throws -> [ContentWalk.Difference]? {
+      do { return try walk.advance() } catch { throw repair.failure(error, comparing: partition) }
     }
-    try states(of: lacked, in: partition).forEach(visit)
+    while let page = try nextPage() {
+      // If every node lists its own replica of an object, none has deleted it.
+      let isOwn: Bool = try !page.isEmpty && isOnEveryNode(partition)
+      let ids: [String] = page.filter { !isOwn || $0.versions.contains(nil) }.map(\.id)
+      let asked = Dictionary(zip(ids, try times(of: ids, in: partition))) { first, _ in first }
+      for (id, listed) in page {
+        var states: ReplicaStates = asked[id] ?? ReplicaStates(id: id)
+        for (service, version) in zip(services, listed) {
+          guard let version, asked[id] == nil || states.writes[service] == version.written else {
+            continue
+          }
+          states.set(version, of: service)
+        }
+        _ = try read(
+          states.holders.filter { states.versions[$0] == nil }, into: &states, in: partition)
+        if states.holdersByContent.count > 1 { states.reliable = try reliableServices() }
+        if states.kind != .alike { try visit(states) }
+      }
+      guard walk.count >= reported + 5_000 else { continue }
+      reported = walk.count
+      repair.host.log("\(partition.displayName): checked \(reported) objects")
+    }
   }
 
-  /// The states of ids that some replica has or had, in their order; refuses unless all replicas answer.
-  func states(of ids: [String], in partition: CopyPartition) throws -> [ReplicaStates] {
+  /// Reads the versions of some holders singly, and returns the response of each.
+  func read(_ holders: [String], into states: inout ReplicaStates, in partition: CopyPartition)
+    throws -> [String: [UInt8]]
+  {
+    var responses: [String: [UInt8]] = [:]
+    for service in holders {
+      let path: String = HTTPRequest.readOnlyPath(
+        ofObject: states.id, in: partition.collection, tenant: partition.tenant,
+        includesVector: true, node: try members().first { $0.settings.service == service }?.name)
+      var version: ObjectVersion?
+      responses[service] = try repair.sendUntilAnswered(repair.node(service), path) { response in
+        version = ObjectVersion(response)
+        return version != nil || response.status == 404
+      }.body
+      states.set(version, of: service)
+    }
+    return responses
+  }
+
+  /// The writes and deletes of some ids, in their order; it refuses unless all replicas answer.
+  func times(of ids: [String], in partition: CopyPartition) throws -> [ReplicaStates] {
     try stride(from: 0, to: ids.count, by: Self.maxIDsPerRequest).flatMap { start in
       try askPatiently(Array(ids[start...].prefix(Self.maxIDsPerRequest)), in: partition)
     }
@@ -76,7 +120,6 @@ final class ReplicaInquiry {
         states = try ask(ids, in: partition)
         return nil
       } catch let silence as Silence {
-        guard !silence.isFinal else { throw refusal(silence.reason, partition) }
         (knownMembers, knownPlacement) = (nil, nil)
         return silence.reason
       }
@@ -99,17 +142,20 @@ final class ReplicaInquiry {
     var states: [ReplicaStates] = ids.map { ReplicaStates(id: $0) }
     let replicaCount: Int = min(collection.factor, repair.nodes.count)
     for (shard, names) in try shards(of: partition).sorted(by: { $0.key < $1.key }) {
+      var knowing: [Int] = ids.map { _ in 0 }
       for name in names.sorted() {
         guard let member = try members().first(where: { $0.name == name }) else {
-          throw Silence(reason: "no service is known for the node \(name)", isFinal: true)
+          throw refusal("no service is known for the node \(name)", partition)
         }
         let digests: [ReplicaDigest] = try digests(of: ids, in: shard, on: member)
         guard names.count >= replicaCount || digests.allSatisfy({ $0 == .neverHeld }) else {
           throw Silence(
             reason: "only \(names.count) of \(replicaCount) replicas of shard \(shard) are listed")
         }
-        for (index, digest) in digests.enumerated() {
+        for (index, digest) in digests.enumerated() where digest != .neverHeld {
           states[index].add(digest, of: member.settings.service)
+          knowing[index] += 1
+          states[index].isLacked = knowing[index] < names.count
         }
       }
     }
@@ -132,12 +178,9 @@ final class ReplicaInquiry {
       return digests
     }
     let port: String = "port \(member.settings.dataPort) of \(member.settings.service)"
-    guard !response.isDenied else {
-      throw Silence(
-        reason: "\(port) refuses the container's CLUSTER_BASIC_AUTH settings", isFinal: true)
-    }
     let status: String = response.status == 0 ? "fails" : "answers \(response.status)"
-    throw Silence(reason: "\(port) \(status): \(response.message)")
+    let reason = response.isDenied ? "it refuses the CLUSTER_BASIC_AUTH settings" : response.message
+    throw Silence(reason: "\(port) \(status): \(reason)")
   }
 
   /// By shard, the names of its nodes; a tenant's shard has the tenant's name.
@@ -146,6 +189,12 @@ final class ReplicaInquiry {
       try knownPlacement ?? repair.placement(of: collection, on: repair.readyNode())
     knownPlacement = placement
     return partition.tenant.map { [$0: placement.holders[$0] ?? []] } ?? placement.holders
+  }
+
+  private func reliableServices() throws -> [String] {
+    let trusted: [String] = repair.options.answer.trusted
+    knownReliable = try knownReliable ?? (trusted.isEmpty ? repair.outages().stayedUp : trusted)
+    return knownReliable ?? []
   }
 
   private func members() throws -> [Member] {

@@ -42,11 +42,6 @@ struct ObjectWriter {
     return written
   }
 
-  /// Writes objects over whatever the replicas have, also over a delete.
-  mutating func overwrite(_ objects: [ObjectVersions]) throws(CopyError) {
-    try replace(objects, among: objects.count)
-  }
-
   /// Counts the objects that need no write or must not get one, and returns the others.
   private mutating func replaceable(_ objects: [ObjectVersions]) -> [ObjectVersions] {
     var result: [ObjectVersions] = []

@@ -67,13 +67,7 @@ struct ReferenceWriter {
       let response = try target.put([request(object.id, property, rest)])[0]
       guard response.status == 200 else { return response.message }
     }
-    guard isAdded else { return nil }
-    let start = Beacon(collection: partition.collection, id: object.id).text + "/" + property
-    let body = JSONOutput.array(
-      list.map { .members(["from": .string(start), "to": .string($0.text)]) })
-    let response = try target.post([body.line], to: "/v1/batch/references?consistency_level=ALL")[0]
-    let failures = BatchResult(response.body, count: list.count)?.failures ?? [response.message]
-    return failures.compactMap { $0 }.first
+    return isAdded ? try target.add(list, to: property, of: object.id, in: partition) : nil
   }
 
   private func needsRewrite(_ object: ObjectVersions) -> Bool {
@@ -100,5 +94,19 @@ struct ReferenceWriter {
       StoredObject.batch([rewritten], in: partition))
     let failures = BatchResult(response.body, count: 1)?.failures ?? [response.message]
     if let failure = failures[0] { addSample(object, failure) } else { tally.referring += 1 }
+  }
+}
+
+extension CopyServer {
+  /// Appends references to a list, whether or not their objects exist; returns why it failed.
+  func add(_ list: [Beacon], to property: String, of id: String, in partition: CopyPartition)
+    throws(CopyError) -> String?
+  {
+    let start = Beacon(collection: partition.collection, id: id).text + "/" + property
+    let body = JSONOutput.array(
+      list.map { .members(["from": .string(start), "to": .string($0.text)]) })
+    let response = try post([body.line], to: "/v1/batch/references?consistency_level=ALL")[0]
+    let failures = BatchResult(response.body, count: list.count)?.failures ?? [response.message]
+    return failures.compactMap { $0 }.first
   }
 }

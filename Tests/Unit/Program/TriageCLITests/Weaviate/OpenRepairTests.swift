@@ -55,7 +55,7 @@ struct OpenRepairTests {
   }
 
   @Test(arguments: [
-    (#""disputed":["Article"]"#, "missed deletes in Article are resolved"),
+    (#""disputed":["Article"]"#, "conflicts in Article are resolved"),
     (#""awaitsProtection":true"#, "the nodes are back"), (#""disputed":[]"#, nil),
   ])
   func `A report says what clients wait for whose reads could undo deletes`(

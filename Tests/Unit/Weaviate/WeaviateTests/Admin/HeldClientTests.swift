@@ -44,13 +44,24 @@ struct HeldClientTests {
     #expect(project.cluster.collection.isCorrect)
   }
 
+  @Test(arguments: [true, false])
+  func `Clients wait for an answer if a read would spread a stale copy`(isNewest: Bool) throws {
+    var collection: Collection = Collection().missingRemoval(100..<103)
+    if isNewest { collection.addReference(from: 100..<103, latest: 2) }
+    let project = LaggingProject(collection, ends: [:])
+    #expect(throws: RepairError.self) { try project.cluster.repair().readRepair() }
+    #expect(project.isClientRunning == !isNewest)
+    try project.cluster.repair(trusting: [0, 1]).readRepair()
+    #expect(project.isClientRunning && project.cluster.collection.isCorrect)
+  }
+
   @Test func `A failure says what the clients wait for, and not how to start them`() throws {
     let project: LaggingProject = project(Collection(release: .v27))
     try project.up()
     project.cluster.host.lines.withLock { $0 = [] }
     try project.cluster.repair().logStoppedClients()
     let printed: String = project.cluster.host.printed
-    #expect(printed.contains("(app) stay stopped until missed deletes in Article are resolved"))
+    #expect(printed.contains("(app) stay stopped until conflicts in Article are resolved"))
     #expect(!printed.contains("docker"))
   }
 

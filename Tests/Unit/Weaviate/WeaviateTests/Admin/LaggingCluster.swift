@@ -19,8 +19,12 @@ final class LaggingCluster: NodeTransport {
   static let dataPorts: Int = 7100
 
   /// `variables` are those of each container, and of its service.
-  init(_ collection: ReplicatedCollection, isLoaded: Bool = true, variables: [String: String] = [:])
-  {
+  ///
+  /// The engine shows an earlier stop of the node `away`, counted from 0.
+  init(
+    _ collection: ReplicatedCollection, isLoaded: Bool = true, variables: [String: String] = [:],
+    away: Int? = nil
+  ) {
     state = Mutex(collection)
     let replica = SimulatedCluster.Replica(hasGraphQL: collection.hasGraphQL)
     let nodes = FakeCluster { nodes in
@@ -33,7 +37,7 @@ final class LaggingCluster: NodeTransport {
     }
     host = SimulatedCluster(
       [replica, replica, replica], nodes, maxResults: collection.maxResults, variables: variables)
-    host.engine.withLock { $0 = { Self.container(for: $0, variables) } }
+    host.engine.withLock { $0 = { Self.container(for: $0, variables, away: away) } }
   }
 
   var collection: ReplicatedCollection { state.withLock { $0 } }
@@ -45,13 +49,17 @@ final class LaggingCluster: NodeTransport {
     state.withLock { [changed] in $0 = changed }
   }
 
-  private static func container(for words: [String], _ variables: [String: String]) -> String? {
+  static func container(for words: [String], _ variables: [String: String] = [:], away: Int? = nil)
+    -> String?
+  {
     guard let number = words.last?.last?.wholeNumberValue else { return nil }
     if words.contains("--all") { return "id\(number)" }
     guard words.first == "container" else { return nil }
     let settings: [String] = variables.map { #""\#($0.key)=\#($0.value)""# }
+    let stop = #","FinishedAt":"2026-01-01T10:10:00Z","StartedAt":"2026-01-01T10:20:00Z""#
     return """
-      [{"Id":"id\(number)","State":{"Running":true},"Config":{"Env":[\(settings.joined(separator: ","))]},
+      [{"Id":"id\(number)","State":{"Running":true\(away == number - 1 ? stop : "")},
+      "Config":{"Env":[\(settings.joined(separator: ","))]},
       "HostConfig":{"PortBindings":{"8080/tcp":[{"HostPort":"\(number)"}]}},
       "NetworkSettings":{"Ports":{"7947/tcp":[{"HostPort":"\(dataPorts + number)"}]}}}]
       """
@@ -98,10 +106,14 @@ final class LaggingCluster: NodeTransport {
     report().findings.first { $0.id == "weaviate/api/counts-differ" }?.values["counts"]?.first
   }
 
-  func repair(_ choice: ConflictChoice? = nil, isConfirmed: Bool = true) throws -> ClusterRepair {
+  /// `trusted` are nodes, counted from 0.
+  func repair(
+    _ choice: ConflictChoice? = nil, trusting trusted: [Int] = [], isConfirmed: Bool = true
+  ) throws -> ClusterRepair {
     var options = ClusterRepair.Options()
     options.isConfirmed = isConfirmed
-    options.conflictChoice = choice
+    options.answer.choice = choice
+    options.answer.trusted = trusted.map { "weaviate-\($0 + 1)" }
     return try ClusterRepair(options, host: host, transport: self)
   }
 
@@ -109,20 +121,6 @@ final class LaggingCluster: NodeTransport {
   func type(_ answers: String...) {
     let remaining = Answers(answers)
     host.user.withLock { $0 = { _ in remaining.next() } }
-  }
-
-  /// The user answers each question from the client's own record, and no proposal may differ.
-  func answerTruthfully() {
-    let acknowledged = Set(collection.acknowledged.keys)
-    host.user.withLock { user in
-      user = { question in
-        let id: Int = ReplicatedCollection.id(question.text(after: "such as ")) ?? 0
-        let answer: String = acknowledged.contains(id) ? "keep" : "delete"
-        let proposal: Substring = question.text(after: "; proposal: ").prefix { $0 != "," }
-        #expect(proposal.isEmpty || proposal.hasSuffix(answer), "\(question)")
-        return answer
-      }
-    }
   }
 }
 
@@ -140,6 +138,14 @@ extension ReplicatedCollection {
     var collection: ReplicatedCollection = self
     collection.apply(.write, to: 100..<130)
     collection.apply(change, to: ids, without: 2)
+    return collection
+  }
+
+  /// The third node misses the removal of `extra` from some ids, and takes a later PATCH.
+  func missingRemoval(_ ids: Range<Int>) -> ReplicatedCollection {
+    var collection: ReplicatedCollection = lagging(.write, 0..<0)
+    collection.patch(ids, without: 2) { $0.extra = nil }
+    collection.patch(ids) { $0.value += 1000 }
     return collection
   }
 

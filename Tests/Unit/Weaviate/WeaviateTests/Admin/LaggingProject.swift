@@ -13,6 +13,8 @@ final class LaggingProject: Sendable {
   struct Node {
     /// The minute at which it stopped; nil while it runs.
     var end: Int?
+    /// The same for the last stop of a container that runs again.
+    var lastEnd: Int?
     /// Whether its container has ASYNC_REPLICATION_DISABLED.
     var hasSwitch: Bool = false
     /// Whether it has run with the switch since its hashtree files were last removed.
@@ -28,6 +30,8 @@ final class LaggingProject: Sendable {
     var hasTmpfs: Bool = false
     /// Whether the compose file has a variable that the containers lack.
     var isEdited: Bool = false
+    /// RUNTIME_OVERRIDES_ENABLED in the compose file and the containers.
+    var hasOverrides: Bool = false
     /// The calls that changed something, in short.
     var events: [String] = []
     fileprivate var requestCount: Int = 0
@@ -77,7 +81,9 @@ final class LaggingProject: Sendable {
         collection.search(through: node, without: now.stopped)
         for id in ids { collection.read(id, through: node, without: now.stopped) }
       }
-      guard collection.isAsync, running.contains(where: { !now.nodes[$0].hasSwitch }) else {
+      guard collection.isAsync,
+        now.hasOverrides || running.contains(where: { !now.nodes[$0].hasSwitch })
+      else {
         return
       }
       for id in ids {
@@ -154,7 +160,7 @@ final class LaggingProject: Sendable {
         var node: Node = state.nodes[index]
         if verb == "stop" || verb == "up" && node.hasSwitch != hasSwitch { node.end = 59 }
         if verb == "up" { node.hasSwitch = hasSwitch }
-        if starts { node.end = nil }
+        if starts { (node.end, node.lastEnd) = (nil, node.end ?? node.lastEnd) }
         if starts, node.hasSwitch { node.hasOutdatedHashtree = true }
         state.nodes[index] = node
       }
@@ -181,7 +187,7 @@ final class LaggingProject: Sendable {
         "weaviate-\(number)":{"image":"a/weaviate:\(now.tag)","ports":[{"target":8080,"published":"\(number)"}],
         "volumes":[{"type":"volume","source":"data\(number)","target":"/data"}],"environment":{\(edit)
         "CLUSTER_JOIN":"weaviate-1:7946","CLUSTER_HOSTNAME":"node\(number)","PERSISTENCE_DATA_PATH":"/data",
-        "DISABLE_GRAPHQL":"\(!cluster.collection.hasGraphQL)"}}
+        "RUNTIME_OVERRIDES_ENABLED":"\(now.hasOverrides)","DISABLE_GRAPHQL":"\(!cluster.collection.hasGraphQL)"}}
         """
     }
     let client = #""app":{"image":"app","depends_on":{"weaviate-1":{}}}"#
@@ -195,11 +201,13 @@ final class LaggingProject: Sendable {
     }
     let node: Node = now.nodes[number - 1]
     let temporary: String = node.hasSwitch ? #""ASYNC_REPLICATION_DISABLED=true","# : ""
+    let end: String = (node.end ?? node.lastEnd).map { "2026-01-01T10:\($0)" } ?? "0001-01-01T00:00"
     return """
-      [{"Id":"\(name)","State":{"Running":\(node.end == nil),"FinishedAt":"2026-01-01T10:\(node.end ?? 10):00Z"},
+      [{"Id":"\(name)","State":{"Running":\(node.end == nil),"FinishedAt":"\(end):00Z",
+      "StartedAt":"2026-01-01T11:00:00Z"},
       "Config":{"Image":"a/weaviate:\(now.tag)","Labels":{"com.docker.compose.project.config_files":"compose.yaml"},
       "Env":[\(temporary)"CLUSTER_JOIN=weaviate-1:7946","CLUSTER_HOSTNAME=node\(number)",
-      "PERSISTENCE_DATA_PATH=/data","DISABLE_GRAPHQL=\(!cluster.collection.hasGraphQL)"]},
+      "RUNTIME_OVERRIDES_ENABLED=\(now.hasOverrides)","PERSISTENCE_DATA_PATH=/data","DISABLE_GRAPHQL=\(!cluster.collection.hasGraphQL)"]},
       "Mounts":[{"Type":"\(now.hasTmpfs ? "tmpfs" : "volume")","Name":"data\(number)","Destination":"/data"}],
       "HostConfig":{"PortBindings":{"8080/tcp":[{"HostPort":"\(number)"}]}},
       "NetworkSettings":{"Ports":{"7947/tcp":[{"HostPort":"\(LaggingCluster.dataPorts + number)"}]}}}]

@@ -27,20 +27,26 @@ struct LaggingReplicaTests {
     #expect(cluster.collection.replicas == before.replicas)
   }
 
-  @Test func `An old server gets no async replication without the check`() {
-    let cluster = LaggingCluster(lag(.batchDelete, 100..<103, in: .init(release: .v27)))
+  @Test(arguments: ReplicatedCollection.Release.allCases)
+  func `No server gets async replication without the check`(release: ReplicatedCollection.Release)
+    throws
+  {
+    let cluster = LaggingCluster(lag(.batchDelete, 100..<103, in: .init(release: release)))
     cluster.fault.withLock { fault in
       fault = { $0.url.contains(":3/v1/objects") ? HTTPResponse(status: 500) : nil }
     }
-    #expect(throws: RepairError.self) { try cluster.repair().fill() }
+    try cluster.repair().fill()
     #expect(!cluster.collection.isAsync)
   }
 
   @Test(arguments: [2, 3]) func `Pages are read only if every node has all shards`(factor: Int)
     throws
   {
-    let cluster = LaggingCluster(lag(.write, 100..<130, in: .init(release: .v36, factor: factor)))
-    try cluster.repair().readRepair()
+    var collection: ReplicatedCollection = lag(
+      .write, 0..<0, in: .init(release: .v36, factor: factor))
+    collection.replicas[2] = [:]
+    let cluster = LaggingCluster(collection)
+    try cluster.repair().readRepair(emptied: ["Article": ["weaviate-3"]])
     #expect(cluster.collection.isCorrect)
     #expect(cluster.host.printed.contains("read 30 objects through") == (factor == 3))
   }

@@ -114,6 +114,36 @@ struct LostQuorumTests {
     #expect(refusal(of: project).contains("a/weaviate:1.27.10 cannot switch async replication off"))
   }
 
+  @Test func `A start that needs the switch is refused while runtime overrides are on`() {
+    let project: LaggingProject = project()
+    project.state.withLock { $0.hasOverrides = true }
+    #expect(refusal(of: project).contains("Set RUNTIME_OVERRIDES_ENABLED=false"))
+  }
+
+  @Test func `Runtime overrides hinder no start that has a quorum`() throws {
+    let project: LaggingProject = project(ends: [3: 10])
+    project.state.withLock { $0.hasOverrides = true }
+    try project.up()
+    try expectRepaired(project)
+  }
+
+  @Test(arguments: [true, false])
+  func `The user's own switch counts only without runtime overrides`(hasOverrides: Bool) throws {
+    let variables: [String: String] = [
+      "ASYNC_REPLICATION_DISABLED": "true", "RUNTIME_OVERRIDES_ENABLED": "\(hasOverrides)",
+    ]
+    let cluster = LaggingCluster(Collection(release: .v39), variables: variables)
+    #expect(try cluster.repair().mayReplicate(isEnabled: true) == hasOverrides)
+  }
+
+  @Test func `The question names the node that stayed up, although all containers are new`() throws
+  {
+    let project: LaggingProject = project()
+    try project.up()
+    let error = #expect(throws: RepairError.self) { try project.cluster.repair().fill() }
+    #expect(error.debugDescription.contains("--yes --trust weaviate-1`"))
+  }
+
   @Test func `A node on a tmpfs is not recreated`() {
     let project: LaggingProject = project()
     project.state.withLock { $0.hasTmpfs = true }

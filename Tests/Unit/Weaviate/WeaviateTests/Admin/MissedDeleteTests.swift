@@ -66,64 +66,13 @@ struct MissedDeleteTests {
     #expect(cluster.urls == [])
   }
 
-  // MARK: Proposals
-
-  @Test(arguments: [
-    ([5, 5], [9], false, "delete"), ([9], [5, 5], true, "keep"), ([9], [5, 0], true, "delete"),
-    ([9, 9], [0], false, "keep"), ([9, 9], [0], true, "none"), ([9], [0], false, "none"),
-    ([9], [9], false, "none"),
-  ])
-  func `Times decide before a majority`(
-    writes: [Int], deletes: [Int], isAutomatic: Bool, expected: String
-  ) {
-    var states = ReplicaStates(id: "a")
-    for (index, time) in writes.enumerated() { states.add(.held(time: time), of: "h\(index)") }
-    for (index, time) in deletes.enumerated() { states.add(.deleted(time: time), of: "d\(index)") }
-    states.add(.neverHeld, of: "emptied")
-    let proposal = DeleteConflict.Proposal(
-      states, strategy: isAutomatic ? Collection.timeBased : Collection.manual)
-    #expect(proposal.resolution?.rawValue ?? "none" == expected)
-  }
-
-  @Test(arguments: ReplicatedCollection.strategies)
-  func `Two holders are a reason to keep only if no read can have made the second`(strategy: String)
-  {
-    let before: Collection = Collection(strategy: strategy).rewriting(100..<103)
-    let cluster = LaggingCluster(before)
-    // The second run finds the manual strategy that the first has set.
-    for _ in 0..<2 { try? cluster.repair(.majority).readRepair() }
-    #expect(cluster.collection.isCorrect == (strategy == Collection.manual))
-    #expect(cluster.collection.isConflict(100) == (strategy != Collection.manual))
-  }
-
-  @Test func `An emptied replica does not vote for the delete`() {
-    var before: Collection = Collection().rewriting(100..<105)
-    before.replicas[1] = [:]
-    let cluster = LaggingCluster(before)
-    #expect(failure { try cluster.repair(.majority).readRepair() }.contains("still hold 5 objects"))
-    #expect(cluster.collection.replicas == before.replicas)
-  }
-
-  @Test func `The proposals are accepted, and the rest stays open under the manual strategy`() {
-    let before = Collection(factor: 2).lagging(.batchDelete, 101..<102)
-    var lag: Collection = before.rewriting(104..<105, after: .delete)
-    lag.apply(.delete, to: [107], without: 2)
-    let cluster = LaggingCluster(lag)
-    #expect(failure { try cluster.repair(.majority).readRepair() }.contains("still hold 1 object "))
-    let after: Collection = cluster.collection
-    #expect(after.isConflict(101) && !after.isConflict(104) && !after.isConflict(107))
-    #expect(after.replicas[2][104]?.content == lag.acknowledged[104])
-    #expect(
-      after.earlierStrategies + [after.strategy] == [Collection.timeBased, Collection.manual])
-  }
-
   // MARK: The question
 
   @Test func `Without a choice, conflicts are saved once and left as they are`() {
     let before: Collection = Collection().lagging(.batchDelete, 100..<103)
     let cluster = LaggingCluster(before)
     for _ in 0..<2 {
-      #expect(failure { try cluster.repair().fill() }.contains("--conflicts majority"))
+      #expect(failure { try cluster.repair().fill() }.contains("--conflicts delete"))
     }
     #expect(cluster.host.read("weaviate-conflicts-1/objects-1.jsonl")?.lines.count == 3)
     #expect(cluster.host.entries(of: "weaviate-conflicts-2") == [])
@@ -135,24 +84,26 @@ struct MissedDeleteTests {
     let empty = Collection(hasTenants: true, clock: 1_799_079_241_000)
     let cluster = LaggingCluster(empty.lagging(.batchDelete, 100..<103))
     try? cluster.repair().readRepair()
-    let line: String =
-      "Article, tenant a: 3 objects held by weaviate-3 and deleted on weaviate-1, weaviate-2, last "
-      + "written 2027-01-04 16:14:01 UTC, such as \(Collection.uuid(100)); proposal: probably delete"
-    #expect(cluster.host.printed.contains(line), "\(cluster.host.printed)")
+    let lines: String = """
+        Article, tenant a: 3 objects, such as \(Collection.uuid(100))
+          held by weaviate-3, written 2027-01-04 16:14:01 UTC
+          deleted on weaviate-1, weaviate-2
+      """
+    #expect(cluster.host.printed.contains(lines), "\(cluster.host.printed)")
   }
 
-  @Test func `Each group gets its own answer, and a mistyped one is asked again`() throws {
+  @Test func `One answer decides all groups, and a mistyped one is asked again`() throws {
     let lag = Collection(factor: 2).lagging(.batchDelete, 101..<102).rewriting(104..<105)
     let cluster = LaggingCluster(lag)
-    cluster.type("yes", "", "delete", "keep ")
+    cluster.type("yes", "", "majority", "weaviate-1,weaviate-9", "weaviate-2, weaviate-1 ")
     try cluster.repair().readRepair()
     #expect(cluster.collection.isCorrect)
   }
 
-  @Test func `The end of the input takes back the answers before it`() {
-    let lag = Collection(factor: 2).lagging(.batchDelete, 101..<102).rewriting(104..<105)
+  @Test func `A skipped question changes nothing`() {
+    let lag: Collection = Collection().lagging(.batchDelete, 101..<102)
     let cluster = LaggingCluster(lag)
-    cluster.type("delete")
+    cluster.type("skip", "delete")
     #expect(throws: RepairError.self) { try cluster.repair().readRepair() }
     #expect(cluster.collection.replicas == lag.replicas)
   }
@@ -166,19 +117,6 @@ struct MissedDeleteTests {
     try cluster.repair(.delete).readRepair()
     #expect(cluster.collection.replicas.allSatisfy { $0[100]?.content != nil })
     #expect(cluster.collection.replicas.allSatisfy { $0[101]?.content == nil })
-  }
-
-  @Test func `A mark in the index of an earlier release counts although the proposal has changed`()
-    throws
-  {
-    let cluster = LaggingCluster(Collection().rewriting(100..<101))
-    cluster.host.write("*\n", to: "weaviate-conflicts-1/.gitignore")
-    cluster.host.write(
-      "decision\tcollection\ttenant\tid\theld by\tdeleted on\tlast write\tlast delete\tproposal\n"
-        + "keep\tArticle\t-\t\(Collection.uuid(100))\tweaviate-1,weaviate-2\tweaviate-3\t"
-        + "1970-01-01T00:00:00.002Z\tunknown\tkeep\n", to: "weaviate-conflicts-1/index.tsv")
-    try cluster.repair(.delete).readRepair()
-    #expect(cluster.collection.isCorrect)
   }
 
   @Test(arguments: [true, false])
@@ -221,7 +159,7 @@ struct MissedDeleteTests {
     let empty = Collection(strategy: Collection.manual, hasTenants: hasTenants)
     let before: Collection = empty.lagging(change, 100..<103)
     let cluster = LaggingCluster(before)
-    try cluster.repair(.majority).readRepair()
+    try cluster.repair(trusting: [0, 1]).readRepair()
     #expect(cluster.collection.replicas.allSatisfy { $0 == before.replicas[0] })
   }
 
@@ -229,7 +167,7 @@ struct MissedDeleteTests {
     let cluster = LaggingCluster(Collection().lagging(.delete, 100..<101))
     let none = HTTPResponse(status: 200, body: Array(#"{"results":{"successful":0}}"#.utf8))
     cluster.fault.withLock { $0 = { $0.url.contains("/batch/objects") ? none : nil } }
-    try cluster.repair(.majority).readRepair()
+    try cluster.repair(trusting: [0, 1]).readRepair()
     #expect(cluster.collection.isCorrect)
   }
 
@@ -247,18 +185,41 @@ struct MissedDeleteTests {
     #expect(cluster.collection.replicas.allSatisfy { $0[100]?.content == saved })
   }
 
-  @Test func `An object is kept whole although one holder has only a part`() throws {
+  @Test(arguments: [true, false])
+  func `An object whose holders differ is kept only in the trusted version`(trusts: Bool) {
     var before: Collection = Collection().rewriting(100..<101)
     before.replicas[0][100] = .object(time: before.clock, .init(value: before.clock))
     let cluster = LaggingCluster(before)
+    try? cluster.repair(.keep, trusting: trusts ? [1] : []).readRepair()
+    #expect(trusts ? cluster.collection.isCorrect : cluster.collection.replicas == before.replicas)
+  }
+
+  @Test func `A centroid that is computed anew is announced, and no failure`() throws {
+    var before: Collection = Collection(hasCentroid: true).lagging(.delete, 100..<101)
+    before.replicas[2][100] = .object(
+      time: 1, .init(value: 1, vector: 5, references: [Collection.item]))
+    let cluster = LaggingCluster(before)
     try cluster.repair(.keep).readRepair()
-    #expect(cluster.collection.isCorrect)
+    #expect(cluster.host.printed.contains("its centroid is always computed anew"))
+    #expect(cluster.collection.replicas.allSatisfy { $0[100]?.content?.vector == Collection.item })
+  }
+
+  @Test func `Kept objects of a tenant keep their references to each other`() throws {
+    var before: Collection = Collection(hasTenants: true).lagging(.write, 0..<0)
+    before.apply(.write, to: 100..<103, references: [110])
+    let kept: [Int: Collection.Content] = before.acknowledged
+    before.apply(.delete, to: 100..<103, without: 2)
+    before.apply(.batchDelete, to: [110], without: 2)
+    let cluster = LaggingCluster(before)
+    try cluster.repair(.keep).readRepair()
+    #expect(cluster.collection.replicas.allSatisfy { $0.compactMapValues(\.content) == kept })
+    #expect(!cluster.host.printed.contains("without your decision"))
   }
 
   @Test func `A write that the server only claims fails the command`() {
     let cluster = LaggingCluster(Collection().lagging(.delete, 100..<101))
     let claim = HTTPResponse(status: 200, body: Array(#"[{"result":{"status":"SUCCESS"}}]"#.utf8))
-    cluster.fault.withLock { $0 = { $0.url.contains("/batch/objects") ? claim : nil } }
+    cluster.fault.withLock { $0 = { $0.url.hasSuffix("=ALL") ? claim : nil } }
     #expect(failure { try cluster.repair(.keep).readRepair() }.contains("not be written as saved"))
   }
 
@@ -271,10 +232,12 @@ struct MissedDeleteTests {
     #expect(cluster.collection.replicas.allSatisfy { $0[100]?.content == saved })
   }
 
-  @Test func `An old server never gets a temporary automatic strategy`() throws {
-    let empty = Collection(release: .v27, strategy: Collection.manual)
+  @Test(arguments: ReplicatedCollection.Release.allCases)
+  func `No server gets a temporary automatic strategy`(release: ReplicatedCollection.Release) throws
+  {
+    let empty = Collection(release: release, strategy: Collection.manual)
     let cluster = LaggingCluster(empty.rewriting(100..<103, references: [101, 140]))
-    try cluster.repair(.majority).readRepair()
+    try cluster.repair(.keep).readRepair()
     #expect(cluster.collection.isCorrect)
     #expect(cluster.collection.earlierStrategies == [])
   }
@@ -282,7 +245,7 @@ struct MissedDeleteTests {
   @Test func `References that an interrupted run has not written are added by the next`() throws {
     let cluster = LaggingCluster(Collection(release: .v27).rewriting(100..<103, references: [101]))
     cluster.fault.withLock {
-      $0 = { $0.url.contains("references") ? HTTPResponse(status: 0) : nil }
+      $0 = { $0.method == .put && $0.url.contains("/objects/") ? HTTPResponse(status: 0) : nil }
     }
     #expect(throws: RepairError.self) { try cluster.repair(.keep).readRepair() }
     #expect(throws: RepairError.self) { try cluster.repair().requireNoUnfinishedRewrite() }
@@ -291,15 +254,15 @@ struct MissedDeleteTests {
     #expect(cluster.collection.isCorrect)
   }
 
-  @Test(arguments: [true, false])
-  func `A blobHash is kept only where a read can do it`(hasLaterDelete: Bool) {
-    let empty = Collection(release: .v39, hasHashes: true)
-    let before: Collection = empty.lagging(hasLaterDelete ? .delete : .batchDelete, 100..<101)
+  @Test(arguments: ConflictChoice.allCases)
+  func `An object with a blobHash can be deleted, but not kept`(choice: ConflictChoice) {
+    let before = Collection(release: .v39, hasHashes: true).lagging(.batchDelete, 100..<101)
     let cluster = LaggingCluster(before)
-    try? cluster.repair(.keep).readRepair()
-    #expect(cluster.host.printed.contains("except for its creation time and the blobHash in file"))
-    #expect(cluster.collection.replicas[2][100] == before.replicas[2][100])
-    #expect(cluster.collection.isConflict(100) == hasLaterDelete)
+    try? cluster.repair(choice).readRepair()
+    #expect(cluster.host.printed.contains("would lose a blobHash") == (choice == .keep))
+    #expect(
+      choice == .keep
+        ? cluster.collection.replicas == before.replicas : cluster.collection.isCorrect)
   }
 
   // MARK: Strategies
@@ -344,7 +307,7 @@ struct MissedDeleteTests {
     cluster.fault.withLock { fault in
       fault = { isStopped && $0.url.contains(":3/") ? HTTPResponse(status: 0) : nil }
     }
-    let repair: ClusterRepair = try cluster.repair(.majority)
+    let repair: ClusterRepair = try cluster.repair(trusting: [0, 1])
     try repair.protectFromMissedDeletes(starting: repair.nodes)
     #expect((cluster.collection.strategy == Collection.manual) == isStopped)
     cluster.fault.withLock { $0 = { _ in nil } }
@@ -357,7 +320,7 @@ struct MissedDeleteTests {
   @Test func `The protection stays while a node cannot be checked`() throws {
     let cluster = LaggingCluster(Collection(isAsync: true).lagging(.batchDelete, 100..<105))
     cluster.fault.withLock { $0 = { $0.url.contains(":3/") ? HTTPResponse(status: 0) : nil } }
-    let repair: ClusterRepair = try cluster.repair(.majority)
+    let repair: ClusterRepair = try cluster.repair(trusting: [0, 1])
     try repair.protectFromMissedDeletes(starting: repair.nodes)
     try repair.fill()
     #expect(cluster.collection.strategy == Collection.manual)
@@ -374,21 +337,21 @@ struct MissedDeleteTests {
     #expect(cluster.collection.strategy == Collection.manual)
   }
 
-  @Test(arguments: ReplicatedCollection.strategies)
+  @Test(arguments: [Collection.timeBased, "DeleteOnConflict"])
   func `A key that may not change the schema deletes nothing, and leaves no note`(strategy: String)
     throws
   {
     let before = Collection(strategy: strategy).lagging(.delete, 100..<103).rewriting(104..<105)
     let cluster = LaggingCluster(before, variables: ["AUTHORIZATION_RBAC_ENABLED": "true"])
     cluster.fault.withLock { $0 = { $0.method == .put ? HTTPResponse(status: 403) : nil } }
-    #expect(failure { try cluster.repair(.majority).readRepair() }.contains("keyRefused"))
+    #expect(failure { try cluster.repair(trusting: [0, 1]).readRepair() }.contains("keyRefused"))
     #expect(cluster.collection.replicas == before.replicas)
     #expect(try cluster.repair().journal().deletionStrategyNote == nil)
   }
 
   @Test func `The journal of an earlier release is finished`() throws {
     let cluster = LaggingCluster(Collection().lagging(.batchDelete, 100..<103))
-    let repair: ClusterRepair = try cluster.repair(.majority)
+    let repair: ClusterRepair = try cluster.repair(trusting: [0, 1])
     cluster.host.write(
       #"{"clients":{},"deletionStrategies":{"Article":"DeleteOnConflict"},"format":1,"#
         + #""revision":5,"schemas":{},"shards":[],"stage":"none"}"#, to: repair.journalPath)

@@ -17,7 +17,7 @@ struct PartialObjectTests {
   }
 
   @Test(arguments: ReplicatedCollection.Release.allCases, [2, 3])
-  func `A fill completes them although ids and times agree`(
+  func `The trusted nodes complete them although ids and times agree`(
     release: ReplicatedCollection.Release, factor: Int
   ) throws {
     let before: ReplicatedCollection = searched(
@@ -25,7 +25,7 @@ struct PartialObjectTests {
     #expect(before.isCorrect == !release.leavesPartialObjects)
     let cluster = LaggingCluster(before)
     #expect(cluster.reportedDifference == nil)
-    try cluster.repair().fill()
+    try cluster.repair(trusting: [0, 1]).fill()
     #expect(cluster.collection.isCorrect && cluster.collection.misuses == [])
     #expect(cluster.host.printed.contains("must pause") == release.leavesPartialObjects)
   }
@@ -33,8 +33,33 @@ struct PartialObjectTests {
   @Test func `Objects of a tenant are completed`() throws {
     let cluster = LaggingCluster(
       searched(ReplicatedCollection(hasTenants: true), references: [100]))
-    try cluster.repair().readRepair()
+    try cluster.repair(trusting: [0, 1]).readRepair()
     #expect(cluster.collection.isCorrect)
+  }
+
+  @Test func `Nothing is completed without an answer`() {
+    let before: ReplicatedCollection = searched()
+    let cluster = LaggingCluster(before)
+    #expect(throws: RepairError.self) { try cluster.repair().fill() }
+    #expect(cluster.collection.replicas == before.replicas)
+  }
+
+  @Test(arguments: [true, false])
+  func `Those that a search leaves during the fill are found at its end`(trusts: Bool) throws {
+    var before: ReplicatedCollection = ReplicatedCollection().lagging(.write, 0..<0)
+    before.replicas[2] = [:]
+    let cluster = LaggingCluster(before)
+    cluster.fault.withLock { fault in
+      fault = { [unowned cluster] request in
+        if request.body?.contains("Level:ALL") == true {
+          cluster.change { $0.search(through: 0, without: [1]) }
+        }
+        return nil
+      }
+    }
+    let repair: ClusterRepair = try cluster.repair(trusting: trusts ? [0] : [])
+    #expect(((try? repair.readRepair(emptied: ["Article": ["weaviate-3"]])) != nil) == trusts)
+    #expect(cluster.collection.isCorrect == trusts)
   }
 
   @Test func `Nothing is written without confirmation`() {
@@ -49,9 +74,9 @@ struct PartialObjectTests {
   func `A run that fails at any request loses nothing`(requests: Int) throws {
     let cluster = LaggingCluster(searched(references: [100, 150]))
     cluster.objectRequestsLeft.withLock { $0 = requests }
-    try? cluster.repair().readRepair()
+    try? cluster.repair(trusting: [0, 1]).readRepair()
     cluster.objectRequestsLeft.withLock { $0 = .max }
-    try cluster.repair().readRepair()
+    try cluster.repair(trusting: [0, 1]).readRepair()
     #expect(cluster.collection.isCorrect)
   }
 
@@ -65,22 +90,21 @@ struct PartialObjectTests {
         return nil
       }
     }
-    try cluster.repair().readRepair()
-    #expect(cluster.host.printed.contains("completed 19 objects"))
+    #expect(throws: RepairError.self) { try cluster.repair(trusting: [0, 1]).readRepair() }
     #expect(cluster.collection.isCorrect)
   }
 
   @Test func `An object with a blobHash is not written, and fails the command`() {
     let before: ReplicatedCollection = searched(ReplicatedCollection(hasHashes: true))
     let cluster = LaggingCluster(before)
-    #expect(throws: RepairError.self) { try cluster.repair().readRepair() }
+    #expect(throws: RepairError.self) { try cluster.repair(trusting: [0, 1]).readRepair() }
     #expect(cluster.collection.replicas == before.replicas)
   }
 
   @Test(arguments: [true, false])
   func `A replica is given up only if the others have all its content`(isCompleted: Bool) throws {
     let cluster = LaggingCluster(searched())
-    if isCompleted { try cluster.repair().readRepair() }
+    if isCompleted { try cluster.repair(trusting: [0, 1]).readRepair() }
     let plan: ClusterRepair = try cluster.repair(isConfirmed: false)
     let error = #expect(throws: RepairError.self) {
       try plan.repairCollection("Article", on: plan.nodes[0])

@@ -6,17 +6,47 @@ import Testing
 
 /// Random histories on every release, strategy and layout.
 struct RepairPropertyTests {
-  /// One node misses a random mix of inserts, updates, deletes, and rewrites of deleted ids.
-  ///
-  /// Any 48 seeds in a row have each release with each strategy and factor, emptied or not.
-  private func randomLag(seed: Int) -> ReplicatedCollection {
-    var (collection, lagging) = randomHistory(seed: seed)
-    // The last replica with an acknowledged change must not be the one that loses its volume.
-    let emptied: Int = collection.factor == 3 ? (lagging + 1) % 3 : lagging
-    if seed / 24 % 2 == 1 { collection.replicas[emptied] = [:] }
-    return collection
+  /// What clients did, with the node that was down, and the nodes that took every write.
+  private struct History {
+    var collection: ReplicatedCollection
+    var lagging: Int
+    var whole: [Int]
+
+    var cluster: LaggingCluster { LaggingCluster(collection, away: lagging) }
   }
 
+  /// After its return, the lagging node takes PATCHes and batches of references; writes at ONE reach
+  /// only another node; restarts erase times; and a node may lose its volume.
+  ///
+  /// Any 48 seeds in a row have each release with each strategy and factor, emptied or not.
+  private func randomLag(seed: Int) -> History {
+    var random = SeededGenerator(seed: UInt64(seed) + 1000)
+    var (collection, lagging) = randomHistory(seed: seed)
+    var whole: [Int] = (0..<3).filter { $0 != lagging }
+    func ids(_ count: Int) -> [Int] {
+      (0..<count).map { _ in .random(in: 100..<150, using: &random) }
+    }
+    let isEmptied: Bool = seed / 24 % 2 == 1
+    collection.patch(ids(8)) { $0.value += 1000 }
+    // No write keeps the centroid of an object that has got references since.
+    for id in ids(collection.hasCentroid ? 0 : 10) {
+      // Nor can a tenant get a reference to a missing object.
+      let target: Int = collection.hasTenants ? ReplicatedCollection.item : ids(1)[0]
+      collection.addReference(from: [id], to: target, latest: .random(in: 0..<3, using: &random))
+    }
+    if collection.factor == 3, !isEmptied, Bool.random(using: &random) {
+      whole.removeLast()
+      for change in ReplicatedCollection.Change.allCases {
+        collection.apply(change, to: ids(3), onlyOn: whole[0])
+      }
+    }
+    for node in 0..<3 where Bool.random(using: &random) { collection.restart(node) }
+    // The last replica with an acknowledged change must not be the one that loses its volume.
+    if isEmptied { collection.replicas[collection.factor == 3 ? whole[0] : lagging] = [:] }
+    return History(collection: collection, lagging: lagging, whole: whole)
+  }
+
+  /// One node misses a random mix of inserts, updates, removals of a property, and deletes.
   private func randomHistory(seed: Int) -> (collection: ReplicatedCollection, lagging: Int) {
     var random = SeededGenerator(seed: UInt64(seed))
     var collection = ReplicatedCollection(
@@ -32,6 +62,8 @@ struct RepairPropertyTests {
         let change = ReplicatedCollection.Change.allCases.randomElement(using: &random) ?? .write
         collection.apply(change, to: [Int.random(in: 100..<150, using: &random)], without: absent)
       }
+      let patched: [Int] = (0..<8).map { _ in Int.random(in: 100..<150, using: &random) }
+      collection.patch(patched, without: absent) { $0.extra = nil }
     }
     return (collection, lagging)
   }
@@ -57,7 +89,9 @@ struct RepairPropertyTests {
     try project.up(isWhole: seed % 13 < 6)
     project.cluster.type()
     try? fill()
-    project.cluster.answerTruthfully()
+    let lagging: Int = randomHistory(seed: seed).lagging
+    project.cluster.type(
+      (0..<3).filter { $0 != lagging }.map { "weaviate-\($0 + 1)" }.joined(separator: ","))
     try fill()
   }
 
@@ -70,10 +104,10 @@ struct RepairPropertyTests {
 
   @Test(arguments: Sweep.of(1...96, few: 11))
   func `Nothing changes without confirmation`(seed: Int) throws {
-    let before: ReplicatedCollection = randomLag(seed: seed)
-    let cluster = LaggingCluster(before)
+    let history: History = randomLag(seed: seed)
+    let (before, cluster) = (history.collection, history.cluster)
     #expect(cluster.reportedDifference != nil)
-    let plan: ClusterRepair = try cluster.repair(.delete, isConfirmed: false)
+    let plan: ClusterRepair = try cluster.repair(.delete, trusting: [0], isConfirmed: false)
     #expect(throws: RepairError.self) { try plan.readRepair() }
     #expect(throws: RepairError.self) { try plan.fill() }
     #expect(throws: RepairError.self) { try plan.verify(orphans: false, lost: []) }
@@ -84,11 +118,33 @@ struct RepairPropertyTests {
   }
 
   @Test(arguments: 1...Sweep.count(240, few: 48))
-  func `The repair leaves exactly what was acknowledged on every replica`(seed: Int) throws {
-    let before: ReplicatedCollection = randomLag(seed: seed)
-    let cluster = LaggingCluster(before)
-    cluster.answerTruthfully()
+  func `Without an answer, lag is repaired, and each version of a conflict stays and is saved`(
+    seed: Int
+  ) throws {
+    let history: History = randomLag(seed: seed)
+    let (before, cluster) = (history.collection, history.cluster)
     let repair: ClusterRepair = try cluster.repair()
+    try? seed % 11 < 7 ? repair.readRepair() : repair.fill()
+    let saved: String = cluster.host.read("weaviate-conflicts-1/objects-1.jsonl") ?? ""
+    for id in 100..<150 {
+      let isSaved: Bool = saved.contains(#""id":"\#(ReplicatedCollection.uuid(id))"#)
+      for node in before.holders(of: id) {
+        let (old, new) = (before.replicas[node][id], cluster.collection.replicas[node][id])
+        #expect(isSaved ? new == old : new?.content == before.acknowledged[id], "\(id) on \(node)")
+        guard isSaved, let old, old.content != nil else { continue }
+        let content = String(before.object(id, old).text(after: #""properties""#))
+        #expect(
+          saved.lines.contains { $0.contains("weaviate-\(node + 1)") && $0.hasSuffix(content) })
+      }
+    }
+    #expect(cluster.collection.misuses == [])
+  }
+
+  @Test(arguments: 1...Sweep.count(240, few: 48))
+  func `With the nodes that stayed up, every replica ends as acknowledged`(seed: Int) throws {
+    let history: History = randomLag(seed: seed)
+    let (before, cluster) = (history.collection, history.cluster)
+    let repair: ClusterRepair = try cluster.repair(trusting: history.whole)
     try seed % 11 < 7 ? repair.readRepair() : repair.fill()
     expectRepaired(cluster, from: before)
     #expect(cluster.reportedDifference == nil)
@@ -96,13 +152,12 @@ struct RepairPropertyTests {
 
   @Test(arguments: Sweep.of(1...144, few: 13))
   func `A repair that fails at any request can be run again`(seed: Int) throws {
-    let before: ReplicatedCollection = randomLag(seed: seed)
-    let cluster = LaggingCluster(before)
-    cluster.answerTruthfully()
-    cluster.objectRequestsLeft.withLock { $0 = seed * 5 % 71 }
-    try? cluster.repair().readRepair()
+    let history: History = randomLag(seed: seed)
+    let (before, cluster) = (history.collection, history.cluster)
+    cluster.objectRequestsLeft.withLock { $0 = seed * 37 % 401 }
+    try? cluster.repair(trusting: history.whole).readRepair()
     cluster.objectRequestsLeft.withLock { $0 = .max }
-    try cluster.repair().readRepair()
+    try cluster.repair(trusting: history.whole).readRepair()
     expectRepaired(cluster, from: before)
   }
 

@@ -41,6 +41,7 @@ extension ReplicatedCollection {
     default: break
     }
     guard path.hasPrefix("/v1/objects") else { return nil }
+    if request.method == .put, !path.contains("/references/") { return replace(body) }
     if path.contains("tenant=b"), isSecondTenantActive { return Self.success(#"{"objects":[]}"#) }
     guard path.contains("tenant=a") == hasTenants else { return Self.failure(422, "wrong tenant") }
     guard let id = Self.id(path.text(after: "/Article/")) else {
@@ -95,8 +96,7 @@ extension ReplicatedCollection {
       }
     }
     if request.canRepairReplicas {
-      let isKept: Bool = !earlierStrategies.isEmpty && strategy == Self.timeBased
-      if isConflict(id), !isKept { misuses.append("read the conflict \(id) above ONE") }
+      if isConflict(id) { misuses.append("read the conflict \(id) above ONE") }
       guard repair(id) else { return Self.failure(500, Self.conflict) }
     }
     guard let entry = listing(on: asked)[id] else { return HTTPResponse(status: 404) }
@@ -158,6 +158,7 @@ extension ReplicatedCollection {
   /// The server checks each target by a read at the level of the write; returns why it refuses.
   private mutating func refusal(ofTargets targets: [Int]) -> String? {
     for target in targets where target != Self.item {
+      if isConflict(target) { misuses.append("referred to the conflict \(target)") }
       guard repair(target) else { return "invalid cref: \(Self.conflict)" }
       if listing(on: 0)[target] == nil { return "no object with id \(Self.uuid(target)) found" }
     }
@@ -181,6 +182,15 @@ extension ReplicatedCollection {
     guard listing(on: 0)[id] == nil else {
       return Self.failure(422, "id '\(Self.uuid(id))' already exists")
     }
+    return write(object).map { Self.failure(422, $0) } ?? Self.success(object.line)
+  }
+
+  /// A PUT first reads the object at the level of the write, which repairs it.
+  private mutating func replace(_ object: JSONValue) -> HTTPResponse {
+    let id: Int = Self.id(object["id"]?.string ?? "") ?? 0
+    if isConflict(id) { misuses.append("put the conflict \(id)") }
+    guard repair(id) else { return Self.failure(500, Self.conflict) }
+    guard listing(on: 0)[id] != nil else { return HTTPResponse(status: 404) }
     return write(object).map { Self.failure(422, $0) } ?? Self.success(object.line)
   }
 

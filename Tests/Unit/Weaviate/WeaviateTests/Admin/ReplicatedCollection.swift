@@ -120,6 +120,51 @@ struct ReplicatedCollection {
     }
   }
 
+  /// A request at ONE that reaches only this node.
+  mutating func apply(_ change: Change, to ids: some Sequence<Int>, onlyOn node: Int) {
+    let before: [[Int: Entry]] = replicas
+    apply(change, to: ids)
+    for other in replicas.indices where other != node { replicas[other] = before[other] }
+  }
+
+  /// Each replica merges a PATCH into its own copy, and all get the same time.
+  mutating func patch(
+    _ ids: some Sequence<Int>, without absent: Int? = nil, _ edit: (inout Content) -> Void
+  ) {
+    for id in ids where acknowledged[id] != nil {
+      clock += 1
+      merge(id, at: holders(of: id).map { $0 == absent ? nil : clock }, edit)
+    }
+  }
+
+  /// Each replica stamps its own copy with its own clock, even if the others have deleted the object.
+  mutating func addReference(from ids: some Sequence<Int>, to target: Int = item, latest: Int) {
+    for id in ids {
+      clock += 2
+      merge(id, at: holders(of: id).map { $0 == latest ? clock : clock - 1 }) {
+        $0.references.append(target)
+      }
+    }
+  }
+
+  private mutating func merge(_ id: Int, at times: [Int?], _ edit: (inout Content) -> Void) {
+    func edited(_ content: Content) -> Content {
+      var result: Content = content
+      edit(&result)
+      return result
+    }
+    acknowledged[id] = acknowledged[id].map(edited)
+    for (node, time) in zip(holders(of: id), times) {
+      guard let time, let content = replicas[node][id]?.content else { continue }
+      store(.object(time: time, edited(content)), as: id, on: node)
+    }
+  }
+
+  /// Replaying the write-ahead log erases the times of deletes.
+  mutating func restart(_ node: Int) {
+    replicas[node] = replicas[node].mapValues { $0.content == nil ? .deleted(time: nil) : $0 }
+  }
+
   /// The vector of an object that is written whole; a centroid ignores the given one.
   func vector(given: Int?, references: [Int]) -> Int? {
     guard hasCentroid else { return given }

@@ -26,15 +26,16 @@ struct RestoreTests {
   }
 
   @Test(arguments: ReplicatedCollection.Release.allCases, [true, false])
-  func `A centroid returns, or else the command fails`(
+  func `A centroid returns, or else the command warns`(
     release: ReplicatedCollection.Release, hasAllTargets: Bool
   ) throws {
     let empty = ReplicatedCollection(release: release, hasCentroid: true)
     let targets: [Int] = hasAllTargets ? [] : [ReplicatedCollection.item, 140]
     let cluster = LaggingCluster(empty.rewriting(100..<103, references: targets))
     try cluster.repair(.delete).readRepair()
-    let hasPassed: Bool = (try? cluster.repair().restoreObjects(from: folder)) != nil
-    #expect(hasPassed == hasAllTargets && cluster.collection.isCorrect == hasAllTargets)
+    try cluster.repair().restoreObjects(from: folder)
+    #expect(cluster.host.printed.contains("refuses references to missing") == !hasAllTargets)
+    #expect(cluster.collection.isCorrect == hasAllTargets)
   }
 
   @Test func `An object returns although its deletion times differ`() throws {
@@ -64,18 +65,43 @@ struct RestoreTests {
     let empty = ReplicatedCollection(strategy: ReplicatedCollection.manual)
     let lag: ReplicatedCollection = empty.lagging(.batchDelete, 100..<101).rewriting(104..<105)
     let cluster = LaggingCluster(lag)
-    try cluster.repair(.majority).readRepair()
+    try cluster.repair(trusting: [0, 1]).readRepair()
     cluster.change { $0.apply(.delete, to: [104]) }
     try cluster.repair().restoreObjects(from: folder)
     #expect(cluster.collection.replicas.allSatisfy { $0[100]?.content != nil })
     #expect(cluster.collection.replicas.allSatisfy { $0[104]?.content == nil })
   }
 
-  @Test func `A rejected reference fails the command`() throws {
+  @Test func `An object of a tenant loses only its references to missing objects`() throws {
     let cluster = try afterDeletion(ReplicatedCollection(hasTenants: true))
-    #expect(throws: RepairError.self) { try cluster.repair().restoreObjects(from: folder) }
-    let line: String = "\(ReplicatedCollection.uuid(100)) of tenant a: the replica on node1 differs"
-    #expect(cluster.host.printed.contains("\(line) in references see"))
+    try cluster.repair().restoreObjects(from: folder)
+    #expect(cluster.host.printed.contains("refuses references to missing objects in 3 objects"))
+    #expect(cluster.collection.replicas.allSatisfy { $0[100]?.content?.references == [101] })
+  }
+
+  @Test(arguments: [nil, ReplicatedCollection.Change.write, .delete])
+  func `An overwritten version returns, unless the object has changed since`(
+    change: ReplicatedCollection.Change?
+  ) throws {
+    let cluster = LaggingCluster(ReplicatedCollection().missingRemoval(100..<103))
+    try cluster.repair(trusting: [2]).readRepair()
+    try #require(cluster.collection.replicas[0][100]?.content?.extra != nil)
+    if let change { cluster.change { $0.apply(change, to: [101]) } }
+    try cluster.repair().restoreObjects(from: folder)
+    #expect(cluster.collection.isCorrect)
+  }
+
+  @Test(arguments: [true, false])
+  func `The versions of trusted nodes return after the server has decided`(trusts: Bool) throws {
+    var before: ReplicatedCollection = ReplicatedCollection().missingRemoval(100..<103)
+    before.addReference(from: 100..<103, latest: 2)
+    let cluster = LaggingCluster(before)
+    try? cluster.repair().readRepair()
+    cluster.change { for id in 100..<103 { $0.repair(id) } }
+    try cluster.repair().readRepair()
+    #expect(cluster.host.printed.contains("--restore \(folder) --trust SERVICES"))
+    try cluster.repair(trusting: trusts ? [0] : []).restoreObjects(from: folder)
+    #expect(cluster.collection.isCorrect == trusts)
   }
 
   @Test func `A blobHash is announced and left out, instead of being hashed again`() throws {

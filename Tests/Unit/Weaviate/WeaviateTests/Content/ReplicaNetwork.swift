@@ -18,6 +18,7 @@ final class ReplicaNetwork: NodeTransport {
   ) {
     clusters = Mutex([target, source])
     self.override = override
+    host.engine.withLock { $0 = { LaggingCluster.container(for: $0) } }
   }
 
   var target: StoredReplicas { clusters.withLock { $0[0] } }
@@ -26,7 +27,7 @@ final class ReplicaNetwork: NodeTransport {
   func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
     requests.map { request in
       guard let address = WebAddress(request.url) else { return HTTPResponse(status: 0) }
-      let port = Int(address.port)
+      let port = Int(address.port) % LaggingCluster.dataPorts
       let response: HTTPResponse? =
         override(request)
         ?? clusters.withLock { clusters in
@@ -43,9 +44,10 @@ final class ReplicaNetwork: NodeTransport {
       sleep: { _ in })
   }
 
-  func repair(isConfirmed: Bool = true) throws -> ClusterRepair {
+  func repair(trusting trusted: [Int] = [], isConfirmed: Bool = true) throws -> ClusterRepair {
     var options = ClusterRepair.Options()
     options.isConfirmed = isConfirmed
+    options.answer.trusted = trusted.map { "weaviate-\($0 + 1)" }
     return try ClusterRepair(options, host: host, transport: self)
   }
 

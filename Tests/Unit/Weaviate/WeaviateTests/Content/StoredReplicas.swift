@@ -109,6 +109,10 @@ struct StoredReplicas {
     case (.get, "objects", 2): return list(query, through: node)
     case (.get, "objects", 4): return read(path[3], query, through: node)
     case (.post, "objects", 2): return create(body)
+    case (.put, "objects", 4):
+      write(Self.content(of: body), to: path[3])
+      return Self.json(body)
+    case (.get, "indices", 7): return digests(of: body, in: path[4], on: node)
     case (.post, "batch", 3):
       let objects: [JSONValue] = body["objects"]?.elements ?? []
       for object in objects { write(Self.content(of: object), to: object["id"]?.string ?? "") }
@@ -143,6 +147,17 @@ struct StoredReplicas {
       ])
     }
     return .object(["nodes": .array(rows)])
+  }
+
+  private func digests(of ids: JSONValue, in shard: String, on node: Int) -> HTTPResponse {
+    let rows: [JSONValue] = ids.elements.compactMap(\.string).map { id in
+      let entry: Entry? = ["a", "b", "c"][holders(of: id)[0]] == shard ? replicas[node][id] : nil
+      return .object([
+        "ID": .string(id), "UpdateTime": .number(Double(entry?.time ?? 0)),
+        "Deleted": .bool(entry != nil && entry?.content == nil),
+      ])
+    }
+    return Self.json(.array(rows))
   }
 
   private func ids(through node: Int) -> [String] {

@@ -48,7 +48,7 @@ struct VerifiedContentTests {
     #expect(error.debugDescription.contains("fill --read") && !offersRemoval(network))
     #expect(throws: RepairError.self) { try network.repair(isConfirmed: false).readRepair() }
     #expect(network.target.replicas == damaged.replicas)
-    try network.repair().readRepair()
+    try network.repair(trusting: [whole.holders(of: id)[0]]).readRepair()
     #expect(network.target.contents(of: id) == whole.contents(of: id))
     #expect(try network.verify().isWhole)
   }
@@ -58,9 +58,9 @@ struct VerifiedContentTests {
     let other: [String: JSONValue] = replicas.content(99)
     replicas.replicas[1][id]?.content = other
     let network = ReplicaNetwork(replicas)
-    try network.repair().readRepair()
+    #expect(throws: RepairError.self) { try network.repair().readRepair() }
     let error = #expect(throws: RepairError.self) { try network.verify() }
-    #expect(error.debugDescription.contains("differ in the content of 1 of 12"))
+    #expect(error.debugDescription.contains("properties or vectors of 1 of 12"))
     #expect(network.target.replicas == replicas.replicas)
   }
 
@@ -89,18 +89,25 @@ struct VerifiedContentTests {
     #expect((try? network.verify())?.line.contains("all 300 objects") == (isWhole ? true : nil))
   }
 
-  @Test(arguments: [#"{"a":1}"#, #"{"a":2}"#])
-  func `A nested object is completed only if it is a part of the other`(nested: String) throws {
+  @Test func `The fuller nested object is not taken for the right one`() {
     func properties(_ text: String) -> JSONValue? { JSONValue(#"{"title":[\#(text)]}"#.utf8) }
     var replicas: StoredReplicas = filled()
     for node in 0..<3 {
-      let own: JSONValue? = properties(node == 0 ? nested : #"{"a":1,"b":1}"#)
+      let own: JSONValue? = properties(node == 0 ? #"{"a":1}"# : #"{"a":1,"b":1}"#)
       replicas.replicas[node][id]?.content?["properties"] = own
     }
     let network = ReplicaNetwork(replicas)
-    try network.repair().readRepair()
-    let isCompleted: Bool = network.target.contents(of: id)[0] == replicas.contents(of: id)[1]
-    #expect(isCompleted == (nested == #"{"a":1}"#))
+    #expect(throws: RepairError.self) { try network.repair().readRepair() }
+    #expect(network.target.replicas == replicas.replicas)
+  }
+
+  @Test func `No sample passes while a conflict waits for its answer`() {
+    var replicas: StoredReplicas = filled(count: 300)
+    replicas.eraseVectors(of: CopyCluster.id(7), on: 2)
+    let network = ReplicaNetwork(replicas)
+    try? network.repair().readRepair()
+    let error = #expect(throws: RepairError.self) { try network.verify() }
+    #expect(error.debugDescription.contains("1 of 300 objects"))
   }
 
   @Test func `Old data stays while an object has no vector on any replica`() throws {
@@ -127,7 +134,7 @@ struct VerifiedContentTests {
     let error = #expect(throws: RepairError.self) {
       try repair.repairCollection("Article", on: repair.nodes[1])
     }
-    #expect(error.debugDescription.contains("lacks properties or vectors"))
+    #expect(error.debugDescription.contains("differ in the properties or vectors"))
   }
 
   // MARK: Times
