@@ -131,21 +131,21 @@
   summary: make replicas catch up
   discussion:
     - >-
-      Enables async replication permanently for collections whose replicas differ. Where
-      ASYNC_REPLICATION_DISABLED is set, it reads every object at consistency ALL instead. Then it
-      waits for the replicas, and compares the properties and vectors of all objects. If a replica
-      has only a part of an object, it stops the clients and writes the whole one again. Finally it
-      does what `cluster rebuild-index` does.
+      Compares the properties and vectors of all objects on every replica. If they differ, it stops
+      the clients, and repairs the replicas that are only behind. It then enables async replication
+      permanently for these collections, unless ASYNC_REPLICATION_DISABLED is set, and compares
+      again. Finally it does what `cluster rebuild-index` does.
     - >-
-      If some replicas hold objects that others have deleted, it first stops the clients, saves
-      those objects, and asks what to do. --yes does not answer that question; --conflicts does.
-      Its choice "majority" accepts the proposals, and leaves objects without one as they are.
+      Every other difference is a conflict. It saves all versions, and asks which nodes are right.
+      --yes does not answer that question; --trust does. Name the nodes that stayed up: each object
+      gets the version on which they agree. --conflicts decides only about missed deletes.
     - >-
-      --restore brings back the saved objects that it has deleted. It skips ids that exist, and
-      fails unless each replica then has the objects as they were saved.
+      --restore brings back what a repair has deleted or overwritten, unless the object has changed
+      since. With --trust, it writes the saved versions of those nodes.
     - *repair-step
   examples:
     - logtriage cluster fill --yes
+    - logtriage cluster fill --yes --trust node1,node2
     - logtriage cluster fill --restore shop-conflicts-1 --yes
   statuses: *of-repair-step
 

@@ -1,6 +1,6 @@
 title: A repair of replicas is not finished
 explanation: >-
-  It stops the clients and protects the collections while it looks for missed deletes, and undoes both
+  It stops the clients and protects the collections while it compares the replicas, and undoes both
   at its end.
 class: data-damaged
 applies-to: weaviate
@@ -15,9 +15,9 @@ leads-to:
 explains: [a-stopped-service, weaviate/replicas-lag, weaviate/replication/*]
 remedy:
   title: Continue the repair, unless it is still running
-  danger: Do not start the clients by hand. Their reads can bring deleted objects back.
+  danger: Do not start the clients by hand. Their reads can bring deleted or outdated objects back.
   steps:
-    - do: Resolve the missed deletes, and repair the replicas
+    - do: Resolve the conflicts, and repair the replicas
       command: '{cluster:fill} --read --yes'
       otherwise: []
     - do: Verify the replicas, and start the clients again
