@@ -45,9 +45,13 @@ extension ClusterRepair {
     if off.isEmpty {
       host.logProgress("the replicas agree, or async replication is already syncing them")
     }
-    for name in off {
+    for collection in replicated where off.contains(collection.name) {
+      let name: String = collection.name
       // Async replication would decide conflicts; a single replica with data has none.
-      guard settled.cleared.contains(name) || emptied.count + 1 >= nodes.count else {
+      guard
+        try settled.cleared.contains(name) || emptied.count + 1 >= nodes.count
+          || onlyHasClosedReplica(collection)
+      else {
         host.log("warning: async replication of \(name) stays off until its replicas are compared")
         continue
       }
@@ -55,13 +59,21 @@ extension ClusterRepair {
       let after = before.replacing(#""asyncEnabled":false"#, with: #""asyncEnabled":true"#)
       if after == before {
         // Servers before 1.26 have no such setting.
-        try readAtAll(replicated.filter { $0.name == name }, settled) { _ in true }
+        try readAtAll([collection], settled) { _ in true }
       } else {
         try record { $0.switchedOn = Set($0.switchedOn + [name]).sorted() }
         try require(node, "/v1/schema/\(name)", .put, body: after)
       }
     }
     return settled
+  }
+
+  /// Whether one replica is closed, as after damage, the others agree, and no delete can be undone.
+  private func onlyHasClosedReplica(_ collection: CollectionSchema) throws -> Bool {
+    let partition = CopyPartition(collection: collection.name)
+    let closed: [String] = try nodes.filter { try !isOpen(partition, on: $0) }.services
+    return try closed.count == 1 && !mayDiffer(collection, without: closed, retryingUntil: 0)
+      && (!journal().isExposed(collection) || appliesStrategyAtOnce() == true)
   }
 
   /// Returns the collections that need no async replication from `fill`; none if the nodes are apart.

@@ -51,7 +51,7 @@ extension ClusterRepair {
   }
 
   /// Whether the replicas differ, except for what an emptied one lacks; it sends only plain reads.
-  private func mayDiffer(
+  func mayDiffer(
     _ collection: CollectionSchema, without emptied: [String], retryingUntil deadline: Double
   ) throws -> Bool {
     let others: [RepairNode] = nodes.filter { !emptied.contains($0.service) }
