@@ -81,11 +81,14 @@ extension ClusterRepair {
     let all: [ShardCopy] = Array(sizes.joined())
     let isCopied: Bool = !aside.isEmpty && !options.waivesSnapshot && restoreLine == nil
     let snapshot: Int = isCopied ? all.bytes : 0
+    let indexFiles: [ShardCopy] = try nodes.flatMap(comingIndexFiles)
+    let grown: [ShardCopy] = all.adding(indexFiles)
     let disks: [(node: RepairNode, use: DiskUse)] = try nodes.map { ($0, try disk(of: $0)) }
     var rooms: [Room] = disks.map(\.use).distinct(by: \.device).map { use in
       let sharing: [RepairNode] = disks.filter { $0.use.device == use.device }.map(\.node)
       let growth: [Int] = sharing.map { node in
-        all.growth(on: node.service, of: nodes.count, schema, aside: aside.services)
+        grown.growth(on: node.service, of: nodes.count, schema, aside: aside.services)
+          + indexFiles.filter { $0.service == node.service }.bytes
       }
       let limit: Int = sharing.compactMap(\.readOnlyPercentage).min() ?? 100
       // The engine does not say where snapshots lie; the same free space is taken as the sign.
@@ -99,6 +102,21 @@ extension ClusterRepair {
       rooms.append(Room(place: "for a snapshot", needed: snapshot >> 10, usable: free))
     }
     return rooms
+  }
+
+  /// One entry for each HNSW index of a node that gets its first snapshot file at the next start.
+  ///
+  /// That file has at least one block of 4 MB, however small the index is; also old data gets it
+  /// when a temporary node opens it.
+  private func comingIndexFiles(on node: RepairNode) throws -> [ShardCopy] {
+    guard let release = release(of: node), VersionRange(">=1.36")?.contains(release) == true else {
+      return []
+    }
+    return try script(ShardCopy.indexesWithoutSnapshot, on: node).compactMap { line in
+      let fields: [String] = line.split(separator: "/").map(String.init)
+      guard fields.count == 3 else { return nil }
+      return ShardCopy(service: node.service, folder: fields[0], shard: fields[1], bytes: 4 << 20)
+    }
   }
 
   /// The shards of a node with the size of all their files, indexes included.
@@ -139,7 +157,27 @@ extension Inventory {
   }
 }
 
+extension ShardCopy {
+  /// Prints the folder of each HNSW index that has no snapshot file.
+  static let indexesWithoutSnapshot: String = """
+    for i in */*/*.hnsw.commitlog.d; do
+      set -- "$i"/*.snapshot "${i%.commitlog.d}".snapshot.d/*.snapshot
+      [ ! -d "$i" ] || [ -e "$1" ] || [ -e "$2" ] || echo "$i"
+    done
+    """
+}
+
 extension [ShardCopy] {
+  /// These shards, each larger by the files that it will get.
+  func adding(_ files: [ShardCopy]) -> [ShardCopy] {
+    let byShard: [ShardCopy.Key: [ShardCopy]] = Dictionary(grouping: files, by: \.key)
+    return map { shard in
+      var grown: ShardCopy = shard
+      grown.bytes += byShard[shard.key]?.bytes ?? 0
+      return grown
+    }
+  }
+
   /// The bytes that one node gets until it holds its share of each collection among these shards.
   func growth(on service: String, of nodes: Int, _ schema: [CollectionSchema], aside: [String])
     -> Int
