@@ -239,3 +239,13 @@
       title: Backups go to {value}, which is not on a volume
       proves: They are lost with the container, when they are needed most.
       values: {path: '{value}'}
+- id: default-vectorizer-ignored
+  summary: From 1.40 on, DEFAULT_VECTORIZER_MODULE gives new collections no vectorizer.
+  cases:
+    - variable: DEFAULT_VECTORIZER_MODULE
+      when: [value: ignored]
+      unless: [value: [none]]
+      title: Weaviate {release} ignores DEFAULT_VECTORIZER_MODULE
+      proves: >-
+        Existing collections keep their vectorizers. A new one gets none, unless the client names {value} in its
+        definition.

@@ -42,6 +42,11 @@
   severity: error
   title: The RAFT state on disk belongs to nodes with other names
 
+- id: weaviate/api/content-differs
+  severity: error
+  title: Replicas hold different content under the same ids
+  proves: The objects have the same times on all replicas, so no read and no async replication repairs them.
+
 - id: weaviate/api/count-failed
   severity: warning
   title: Objects of a collection cannot be counted through this node
@@ -118,6 +123,10 @@
   title: The node has not applied all of the leader's RAFT log
   proves: Its collections differ until it has caught up; that is not a merge of histories.
 
+- id: weaviate/api/node-left
+  severity: error
+  proves: RAFT still counts it as a voter, but no node sees it, and this stack has no service for it.
+
 - id: weaviate/api/node-missing
   severity: error
   title: No other node lists this node as a live member
@@ -186,6 +195,10 @@
     It has a RAFT leader (of whichever cluster it is in) and has loaded its data. It does not prove that all nodes are
     one cluster.
 
+- id: weaviate/api/repair-settings-off
+  severity: neutral
+  title: A collection whose replicas differ lacks a setting that would undo missed deletes
+
 - id: weaviate/api/replica-empty
   severity: error
   title: A replica is empty while others hold objects
@@ -198,6 +211,11 @@
   severity: info
   title: Every collection can be counted, and all replicas hold the same number of objects
   proves: No shard is closed, and no replica lacks objects now.
+
+- id: weaviate/api/replicas-unavailable
+  severity: warning
+  title: A replica of a shard does not answer
+  proves: The other replicas serve the shard, and this one misses its writes.
 
 - id: weaviate/api/schema-differs
   severity: error
@@ -261,6 +279,11 @@
   severity: error
   title: >-
     Shards are read-only: writes to them are refused
+
+- id: weaviate/api/shards-unavailable
+  severity: error
+  title: No replica of a shard answers
+  proves: Searches of the collection fail, and so do writes to that shard.
 
 - id: weaviate/api/shards-writable
   severity: info

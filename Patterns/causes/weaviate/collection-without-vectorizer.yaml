@@ -1,7 +1,13 @@
 title: The collection has no vectorizer
-explanation: >-
-  nearText and hybrid search need a module that turns the text into a vector. A collection gets it
-  when it is created; DEFAULT_VECTORIZER_MODULE applies only to new collections.
+explanation:
+  - when: &ignored [weaviate/startup/default-vectorizer-ignored, compose/weaviate/default-vectorizer-ignored]
+    text: From 1.40 on, Weaviate ignores DEFAULT_VECTORIZER_MODULE, so a new collection must name its vectorizer.
+  - text: >-
+      nearText and hybrid search need a module that turns the text into a vector. A collection gets it
+      when it is created.
+  - versions: '<1.40.0'
+    unless: *ignored
+    text: DEFAULT_VECTORIZER_MODULE applies only to new collections.
 class: setting-missing
 applies-to: weaviate
 evidence:
@@ -32,6 +38,11 @@ remedy:
       when: [weaviate/request/near-text-unknown]
       unless: [weaviate/api/no-vectorizer]
     - do: >-
+        Name the vectorizer in the definition, since Weaviate ignores DEFAULT_VECTORIZER_MODULE from
+        1.40 on. Then create a new collection, and import the objects into it
+      when: *ignored
+    - unless: *ignored
+      do: >-
         Change the client to compute the vector of the query with the model of the stored vectors,
         or create a collection with a vectorizer and import the objects into it
 source: see the sources of its signatures and checks

@@ -12,6 +12,8 @@ requires:
   - [weaviate/api/alone-in-gossip]
   - [compose/weaviate/join-hosts-known, weaviate/gossip/join-host-unresolvable]
 refuted-by:
+  - finding: weaviate/api/several-leaders
+    because: the nodes lead separate clusters, which a restart can merge
   - finding: weaviate/gossip/name-conflict
     because: peers refuse the node's address, so joining is not what fails
   - finding: weaviate/api/whole

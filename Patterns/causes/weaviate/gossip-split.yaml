@@ -12,6 +12,7 @@ evidence:
   - weaviate/api/alone-in-gossip
   - {finding: weaviate/api/counts-differ-by-node, counts: 2}
   - weaviate/api/shard-owner-unknown
+  - weaviate/api/shards-unavailable
   - {finding: compose/weaviate/join-unset-founder, counts: 0}
   - {finding: weaviate/logs/alone-since-restart, decisive: true}
 requires: [weaviate/api/gossip-differs, weaviate/logs/alone-since-restart]

@@ -22,6 +22,7 @@ evidence:
   - {finding: weaviate/gossip/marked-failed, counts: 0}
   - {finding: weaviate/raft/heartbeat-failed, counts: 0}
   - weaviate/api/shard-owner-unknown
+  - weaviate/api/shards-unavailable
 requires:
   - weaviate/api/node-missing
   - weaviate/api/unreachable
@@ -31,8 +32,8 @@ refuted-by:
   - finding: weaviate/api/leader-lost
     because: more than one voting node is missing, so there is no majority
 over-when: [weaviate/api/whole]
-leads-to: [weaviate/replicas-diverged]
-explains: [weaviate/gossip/*, weaviate/raft/*, weaviate/api/count-failed, weaviate/api/node-unhealthy]
+leads-to: [weaviate/replicas-diverged, weaviate/shard-unreachable]
+explains: [weaviate/gossip/*, weaviate/raft/*, weaviate/api/count-failed, weaviate/api/node-unhealthy, weaviate/api/replicas-unavailable]
 confused-with:
   - cause: docker/oom-killed
     title: the memory limit

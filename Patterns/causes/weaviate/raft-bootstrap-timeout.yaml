@@ -1,9 +1,9 @@
 title: RAFT timed out at startup
 explanation:
   - text: The node did not get into a RAFT cluster within RAFT_BOOTSTRAP_TIMEOUT, and exited.
-  - unless: [compose/weaviate/for-error/bootstrap-timeout]
+  - unless: &too-short [compose/weaviate/for-error/bootstrap-timeout, weaviate/starts-timed-out]
     text: The missing nodes are the cause; the exit is only the result.
-  - when: [compose/weaviate/for-error/bootstrap-timeout]
+  - when: *too-short
     text: That time also has to cover the loading of its data.
 class: cluster-membership
 applies-to: weaviate
@@ -11,7 +11,9 @@ evidence:
   - {finding: weaviate/raft/bootstrap-timeout, decisive: true, expected: true}
   - weaviate/raft/rejoin-timeout
   - compose/weaviate/for-error/bootstrap-timeout
-requires: [weaviate/raft/bootstrap-timeout, compose/weaviate/for-error/bootstrap-timeout]
+  - weaviate/starts-timed-out
+requires: [weaviate/raft/bootstrap-timeout, weaviate/starts-timed-out, compose/weaviate/for-error/bootstrap-timeout]
+explains: [weaviate/logs/leader-lost-for-good, weaviate/api/leader-lost]
 over-when: [weaviate/api/whole]
 remedy:
   title: Start all nodes, with enough time to join
@@ -20,6 +22,9 @@ remedy:
     - do: Raise RAFT_BOOTSTRAP_TIMEOUT
       set: {}
       otherwise: []
+    - do: Raise RAFT_BOOTSTRAP_TIMEOUT to 600 or more on every node
+      when: [weaviate/starts-timed-out]
+      unless: [compose/weaviate/for-error/bootstrap-timeout]
     - do: Start all nodes
       command: '{cluster:up}'
     - do: If nodes have not joined after a minute, they may have swapped IP addresses; restart them all on new ones

@@ -30,8 +30,12 @@ risk-when:
       RAFT_JOIN or RAFT_BOOTSTRAP_EXPECT is not the same on all nodes. At a first start, timing
       decides which cluster forms.
 leads-to:
+  - weaviate/raft-merged-diverged
   - weaviate/replicas-diverged
 explains:
+  - weaviate/api/alone-in-gossip
+  - weaviate/api/node-missing
+  - weaviate/gossip/join-host-unresolvable
   - weaviate/api/fewer-replicas-than-factor
   - weaviate/api/shard-owner-lacks-collection
   - weaviate/api/count-failed

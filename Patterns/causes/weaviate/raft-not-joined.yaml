@@ -11,9 +11,14 @@ explanation:
     text: >-
       This version ({weaviate.version}) also tries the nodes that it discovers, so timing decides at
       the first start; here, more than one cluster formed.
-  - text: >-
+  - unless: [weaviate/api/alone-in-gossip]
+    text: >-
       Each node still reports ready and lists the others as HEALTHY, because it has its own leader
-      and node discovery (gossip) works. A collection and its shards exist only in the cluster where
+      and node discovery (gossip) works.
+  - when: [weaviate/api/alone-in-gossip]
+    text: '{weaviate/api/alone-in-gossip} found no other node at the start, and stayed alone.'
+  - text: >-
+      A collection and its shards exist only in the cluster where
       it was created, whatever the replication factor. Writing records does not make the schema
       appear elsewhere: schema travels only through RAFT, and no repair or replication copies it.
   - versions: ">=1.25.0 <1.36.0"
@@ -62,8 +67,12 @@ risk-when:
       cluster. This version also tries the nodes that it discovers, so the nodes found each other,
       but at a first start that depends on timing.
 leads-to:
+  - weaviate/raft-merged-diverged
   - weaviate/replicas-diverged
 explains:
+  - weaviate/api/alone-in-gossip
+  - weaviate/api/node-missing
+  - weaviate/gossip/join-host-unresolvable
   - weaviate/api/shard-owner-lacks-collection
   - weaviate/api/count-failed
   - weaviate/api/collection-unknown-here

@@ -26,6 +26,8 @@ requires:
   - weaviate/api/leader-lost
   - weaviate/logs/leader-lost-for-good
 refuted-by:
+  - finding: weaviate/starts-timed-out
+    because: no node is missing; they exit at RAFT_BOOTSTRAP_TIMEOUT, and the quorum is lost by that
   - finding: weaviate/api/one-leader
     because: the responding nodes have a leader, so a majority is up
   - finding: weaviate/api/bootstrap-waiting

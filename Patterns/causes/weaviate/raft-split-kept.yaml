@@ -21,8 +21,12 @@ refuted-by:
   - finding: compose/weaviate/raft-join-differs
     because: RAFT_JOIN still differs between the nodes
 leads-to:
+  - weaviate/raft-merged-diverged
   - weaviate/replicas-diverged
 explains:
+  - weaviate/api/alone-in-gossip
+  - weaviate/api/node-missing
+  - weaviate/gossip/join-host-unresolvable
   - weaviate/api/only-voter
   - weaviate/api/fewer-replicas-than-factor
   - weaviate/api/shard-owner-lacks-collection

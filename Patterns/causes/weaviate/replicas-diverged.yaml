@@ -29,7 +29,7 @@ refuted-by:
   - finding: weaviate/api/gossip-differs
     because: the nodes do not reach all shards, so counts say nothing about the copies
 over-when: []
-leads-to: [weaviate/objects-lost]
+leads-to: [weaviate/objects-lost, weaviate/replica-content-differs]
 explains: [weaviate/api/counts-differ-by-node, weaviate/gossip/*, weaviate/raft/*]
 confused-with:
   - cause: weaviate/node-down
@@ -49,8 +49,11 @@ remedy:
   danger:
     - text: >-
         Do not empty or remove a replica, and do not restart nodes to repair them: neither copies
-        objects. Do not enable async replication or the deletion strategy TimeBasedResolution before
-        the repair: that can bring deleted objects back.
+        objects.
+    - when: [weaviate/api/repair-settings-off]
+      text: >-
+        Do not enable {weaviate/api/repair-settings-off:settings} before the repair: that can bring
+        deleted objects back.
     - when: [compose/volume-size-small]
       text: >-
         If the data of {compose/volume-size-small} is on a tmpfs, skip every step that restarts

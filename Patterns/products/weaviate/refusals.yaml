@@ -44,6 +44,21 @@ rules:
       no-match:
         - 'ERROR the form was refused: ''id'' is a reserved property name'
 
+  - id: weaviate/request/suffix-reserved
+    title: The name of a property has a reserved ending
+    severity: warning
+    match: 'is not a valid property name: suffix {} is reserved for internal indices'
+    in: text
+    proves: The request was refused. Existing properties with such a name keep working.
+    also:
+      - weaviate/request/name-invalid
+    source: weaviate/weaviate entities/schema/validation.go @v1.41.3
+    examples:
+      match:
+        - 'ERROR POST /v1/schema returned 422: {"error":[{"message":"''max_temp'' is not a valid property name: suffix ''_temp'' is reserved for internal indices"}]}'
+      no-match:
+        - 'ERROR import failed: ''a b'' is not a valid property name. Property names in Weaviate are restricted to valid GraphQL names'
+
   - id: weaviate/request/property-exists
     title: A client adds a property that already exists
     severity: warning

@@ -574,6 +574,23 @@ rules:
       no-match:
         - '{"active":2,"level":"error","msg":"abort","op":"broadcast","time":"2026-01-02T03:04:05Z","total":3}'
 
+  - id: weaviate/replication/only-replica-unreachable
+    title: The only replica of a shard is out of reach
+    severity: error
+    match: 'required 1 replicas, got 0: shard {}: 0 of 1 replicas reachable'
+    in: text
+    proves: The request failed, because the node that holds this shard does not answer.
+    proves-not: Whether that node is down, renamed or removed.
+    also:
+      - weaviate/replication/not-enough-replicas
+      - weaviate/api/request-failed
+    source: a live cluster, 1.41.3
+    examples:
+      match:
+        - '{"action":"requests_total","api":"graphql","class_name":"Product","error":"cannot reach enough replicas: required 1 replicas, got 0: shard \"EFxGgiDSBzX5\": 0 of 1 replicas reachable","level":"error","msg":"unexpected error","query_type":"Aggregate","time":"2027-01-09T20:54:31Z"}'
+      no-match:
+        - '{"error":"cannot reach enough replicas: required 2 replicas, got 1: shard \"a\": 1 of 3 replicas reachable","level":"error","msg":"unexpected error","time":"2027-01-09T20:54:31Z"}'
+
   - id: weaviate/replication/owner-unknown
     title: The owner of a replica is not a known node
     severity: error

@@ -388,6 +388,22 @@ rules:
       no-match:
         - '{"level":"info","msg":"reloading local DB as RAFT and local DB are now caught up","time":"2026-01-02T03:04:05Z"}'
 
+  - id: weaviate/startup/default-vectorizer-ignored
+    title: The node ignores DEFAULT_VECTORIZER_MODULE
+    severity: neutral
+    match: 'DEFAULT_VECTORIZER_MODULE is deprecated and ignored'
+    unless: 'set to {}none{})'
+    proves: A new collection has no vectorizer unless its definition names one.
+    proves-not: A fault. Existing collections keep their vectorizers.
+    also:
+      - weaviate/startup/deprecated-setting
+    source: weaviate/weaviate usecases/config/environment.go @v1.40.0
+    examples:
+      match:
+        - 'time="2027-01-09T20:40:17Z" level=warning msg="DEFAULT_VECTORIZER_MODULE is deprecated and ignored (set to \"text2vec-transformers\"). Set the vectorizer explicitly on each collection instead."'
+      no-match:
+        - 'time="2027-01-09T20:40:17Z" level=warning msg="DEFAULT_VECTORIZER_MODULE is deprecated and ignored (set to \"none\"). Set the vectorizer explicitly on each collection instead."'
+
   - id: weaviate/startup/default-vectorizer
     title: The default vectorizer of a node
     severity: neutral
@@ -597,6 +613,19 @@ rules:
         - '{"level":"info","msg":"module offload-s3 is enabled","time":"2026-01-02T03:04:05Z"}'
       no-match:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
+
+  - id: weaviate/startup/no-memory-limit
+    title: The node has no soft memory limit
+    severity: neutral
+    match: 'GOMEMLIMIT is not set: the soft memory limit is unlimited'
+    proves: The memory guards are off. Each start logs this once.
+    proves-not: A fault.
+    source: weaviate/weaviate adapters/handlers/rest/configure_api.go @v1.41.3
+    examples:
+      match:
+        - '{"level":"warning","msg":"GOMEMLIMIT is not set: the soft memory limit is unlimited, so every memory-pressure check in this process (batch admission, compaction, vector index growth) is inert.","time":"2027-01-09T20:53:11Z"}'
+      no-match:
+        - '{"level":"info","msg":"Limiting resources: memory: 80%, cores: all but one","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/startup/no-resource-limits
     title: Weaviate may use all memory and CPUs

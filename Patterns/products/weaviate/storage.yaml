@@ -312,15 +312,18 @@ rules:
   - id: weaviate/storage/index-batch-discarded
     title: Vectors could not be indexed and were skipped
     severity: error
-    match: 'permanent errors detected, discarding batch'
+    match:
+      - 'permanent errors detected, discarding batch'
+      - 'permanent errors, discarding the failed tasks'
     versions: '>=1.35.0'
     proves: The logged number of objects are stored, but vector searches do not find them.
     proves-not: Which objects they are.
     check: Run `logtriage cluster verify` to see whether vector searches still find the stored objects.
-    source: weaviate/weaviate adapters/repos/db/queue/worker.go @v1.35.0
+    source: weaviate/weaviate adapters/repos/db/queue/worker.go @v1.35.0 and @v1.41.3
     examples:
       match:
         - '{"error":"x","failed":3,"level":"error","msg":"permanent errors detected, discarding batch","time":"2026-01-02T03:04:05Z"}'
+        - '{"failed":3,"level":"error","msg":"permanent errors, discarding the failed tasks: x","time":"2026-01-02T03:04:05Z"}'
       no-match:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
@@ -331,6 +334,7 @@ rules:
       - 'recoverable errors detected, retrying batch in {time:word}'
       - 'transient errors detected, retrying batch in {time:word}'
       - 'failed to index vectors, retrying in {time:word}'
+      - 'recoverable error, the batch will be retried'
     proves: The queue of vectors is stalled for now.
     proves-not: That vectors are lost.
     also:
@@ -342,6 +346,7 @@ rules:
         - '{"error":"store is read-only","level":"warning","msg":"recoverable errors detected, retrying batch in docs","time":"2026-01-02T03:04:05Z"}'
         - '{"error":"store is read-only","level":"warning","msg":"transient errors detected, retrying batch in docs","time":"2026-01-02T03:04:05Z"}'
         - '{"error":"store is read-only","level":"warning","msg":"failed to index vectors, retrying in docs","time":"2026-01-02T03:04:05Z"}'
+        - '{"level":"warning","msg":"recoverable error, the batch will be retried: store is read-only","tasks":3,"time":"2026-01-02T03:04:05Z"}'
       no-match:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
@@ -351,6 +356,8 @@ rules:
     match:
       - 'queue ended abruptly, some elements may not have been recovered'
       - 'chunk is truncated or corrupt, quarantined it'
+      - 'chunk file is missing, its {:int} records are lost'
+      - 'corrupt chunk file is missing, nothing to quarantine'
     proves: Some vectors were stored and never indexed.
     proves-not: Which ones.
     check: Run `logtriage cluster verify` to see whether vector searches still find the stored objects.
@@ -358,6 +365,8 @@ rules:
     examples:
       match:
         - '{"action":"queue_log_corruption","level":"error","msg":"queue ended abruptly, some elements may not have been recovered","time":"2026-01-02T03:04:05Z"}'
+        - '{"file":"/var/lib/weaviate/a/b/main.queue.d/chunk-1.bin","level":"error","msg":"chunk file is missing, its 500 records are lost","time":"2026-01-02T03:04:05Z"}'
+        - '{"file":"/var/lib/weaviate/a/b/main.queue.d/chunk-1.bin","level":"error","msg":"corrupt chunk file is missing, nothing to quarantine: unexpected EOF","time":"2026-01-02T03:04:05Z"}'
         - '{"action":"queue_log_corruption","level":"error","msg":"chunk is truncated or corrupt, quarantined it","time":"2026-01-02T03:04:05Z"}'
       no-match:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'

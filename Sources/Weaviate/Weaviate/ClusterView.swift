@@ -92,6 +92,23 @@ package struct ClusterView: Sendable {
       }
   }
 
+  /// The shards of a collection that have a replica with a status, each with the nodes of those replicas.
+  func shards(of collection: String, in status: String) -> [String: Set<String>] {
+    var result: [String: Set<String>] = [:]
+    for (shard, replicas) in views.flatMap({ $0.replicaStatuses[collection] ?? [:] }) {
+      for (node, own) in replicas where own == status { result[shard, default: []].insert(node) }
+    }
+    return result
+  }
+
+  /// The voters of the only RAFT cluster that no node lists as alive, sorted.
+  package var absentVoters: [String] {
+    guard groups.count == 1, !listing.isEmpty,
+      let leader = members.values.first(where: { $0.state == "Leader" })
+    else { return [] }
+    return Set(leader.voters).subtracting(listedNames).subtracting(members.keys).sorted()
+  }
+
   /// The service of a node name, where known.
   package func service(of node: String) -> String? {
     expected.first { $0.node == node }?.service ?? views.first { $0.node == node }?.service

@@ -28,6 +28,8 @@ package struct NodeView: Sendable {
   package var schema: [CollectionSchema]?
   /// Shard name → status, per collection.
   var shardStatuses: [String: [String: String]] = [:]
+  /// Shard name → node → status of its replica, per collection; from 1.40 on.
+  var replicaStatuses: [String: [String: [String: String]]] = [:]
   /// Shard name → assigned nodes, per collection.
   var assigned: [String: [String: [String]]] = [:]
   /// Objects per collection as counted through this node.
@@ -138,7 +140,7 @@ extension NodeView {
   private mutating func add(_ value: JSONValue, for response: SavedResponse) {
     let listed = value["nodes"]?.elements.compactMap(NodeStatus.init)
     switch response.request {
-    case .ready, .live, .repair, .damage, .oldData, .unreadVolume, .otherData:
+    case .ready, .live, .repair, .damage, .oldData, .unreadVolume, .otherData, .unusedVolumes:
       break
     case .comparison(let collection):
       comparisons[collection] = ReplicaComparison(value)
@@ -168,6 +170,8 @@ extension NodeView {
       for shard in value.elements {
         guard let name = shard["name"]?.string else { continue }
         shardStatuses[collection, default: [:]][name] = shard["status"]?.string ?? ""
+        replicaStatuses[collection, default: [:]][name] =
+          shard["per_node_status"]?.members.compactMapValues(\.string)
       }
     case .shardingState(let collection):
       for shard in value["shardingState"]?["shards"]?.elements ?? [] {

@@ -32,10 +32,14 @@ package struct Placement: Sendable {
     var recounts: [String: Int] = [:]
     /// Nil where no ids were compared, as in responses that somebody has saved by hand.
     package var comparison: ReplicaComparison?
+    /// Nil if the server has no such setting.
+    package var deletionStrategy: String?
     /// The state of each tenant; empty if the tenants were not listed.
     var tenantStates: [String: String] = [:]
     /// Whether a node has GraphQL disabled, so that it cannot count.
     var isCountingDisabled: Bool = false
+    /// Whether the server is still restoring one of its replicas, whose listings a peer then answers.
+    var isRecovering: Bool = false
 
     /// Whether only listings can show that its replicas differ.
     var isComparedWithoutCounts: Bool { isCountingDisabled || !tenantStates.isEmpty }
@@ -45,6 +49,7 @@ package struct Placement: Sendable {
       guard factor > 1, comparison != nil || isComparedWithoutCounts else { return nil }
       let items: String = hasTenants ? "tenants" : "objects"
       guard let comparison else { return "its \(items) were not compared" }
+      guard !isRecovering else { return "a replica is still being restored from its peers" }
       guard comparison.isWhole else { return "some of its \(items) were not compared" }
       return comparison.recentDifferences > 0 ? "its latest writes were not compared" : nil
     }
@@ -53,6 +58,13 @@ package struct Placement: Sendable {
 
     /// Whether the nodes hold different objects or versions; the counts decide only where no ids are known.
     package var objectsDiffer: Bool { comparison?.differs ?? countsDiffer }
+
+    /// How a sample differs in properties or vectors, as a clause; nil if it does not.
+    package var contentDifference: String? {
+      guard let comparison, comparison.unequalInSample > 0 else { return nil }
+      return "\(comparison.unequalInSample) of \(comparison.sampled.counting("sampled object")) of "
+        + "\(name) \(comparison.unequalInSample == 1 ? "has" : "have") different properties or vectors"
+    }
 
     /// Whether the counts differ, and the comparison has not come far enough to say why.
     package var isUndecided: Bool {
@@ -111,12 +123,14 @@ package struct Placement: Sendable {
         areCountsOwn: !own.isEmpty || countsLocally, source: held.source,
         desiredShards: schema.desiredShards, recounts: byNode { $0.recounts[schema.name] },
         comparison: cluster.comparison(of: schema.name))
+      collection.deletionStrategy = schema.deletionStrategy
       collection.tenantStates =
         cluster.views.lazy.compactMap { $0.tenantStates[schema.name] }.first ?? [:]
       collection.isCountingDisabled = cluster.views.contains { view in
         let failure = view.failures[.count(schema.name)] ?? view.failures[.ownCount(schema.name)]
         return failure?.isOfDisabledAPI ?? false
       }
+      collection.isRecovering = !cluster.shards(of: schema.name, in: "RECOVERING").isEmpty
       if let comparison = collection.comparison, comparison.isWhole, !schema.hasTenants {
         let listed: [String: Int] = byNode { view in
           comparison.replicas.first { $0.service == view.service }?.listed

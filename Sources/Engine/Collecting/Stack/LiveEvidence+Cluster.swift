@@ -79,6 +79,7 @@ extension LiveEvidence {
     }
     return responses + damages + journals(inspections) + marks(in: containers, timeout: timeout)
       + otherData(in: containers, timeout: timeout)
+      + (cluster.absentVoters.isEmpty ? [] : unusedVolumes(beside: containers))
   }
 
   private func transport(to endpoints: [NodeEndpoint], _ containers: [ContainerInspection])

@@ -25,6 +25,15 @@ extension LiveEvidence {
     return line.flatMap { Timestamp(rfc3339: String($0.trimming { $0 == "\"" })) }
   }
 
+  /// The volumes of the nodes' project that no container uses.
+  func unusedVolumes(beside nodes: [ContainerInspection]) -> [SavedResponse] {
+    guard let node = nodes.first, let project = node.project else { return [] }
+    let filters: [String] = ["dangling=true", "label=com.docker.compose.project=\(project)"]
+    guard let names = lines(["volume", "ls", "--quiet"] + filters.flatMap { ["--filter", $0] })
+    else { return [] }
+    return [UnusedVolumes.record(names.map(String.init), service: node.service)]
+  }
+
   /// For each node, the folders on its mounts that have a node's files, apart from its data path.
   func otherData(in containers: [ContainerInspection], timeout: Double) -> [SavedResponse] {
     let nodes: [ContainerInspection] = containers.filter(\.isWeaviate)

@@ -51,7 +51,7 @@ package enum ClusterFindings {
       + PlacementChecks.findings(cluster, placement) + CountChecks.findings(cluster, placement)
       + ClusterIntactCheck.findings(cluster) + AddressCheck.findings(cluster)
       + ReadCheck.findings(cluster) + LossChecks.neverStored(cluster, placement)
-      + IndexChecks.findings(cluster)
+      + IndexChecks.findings(cluster) + DepartureCheck.findings(cluster, placement)
   }
 }
 

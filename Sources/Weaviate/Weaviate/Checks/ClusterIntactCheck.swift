@@ -53,7 +53,7 @@ enum ClusterIntactCheck: Equatable {
 
   /// The finding that ends the logged errors of starts, restarts and elections.
   static func findings(_ cluster: ClusterView) -> [Finding] {
-    guard Self(cluster) == .proven else { return [] }
+    guard Self(cluster) == .proven, cluster.absentVoters.isEmpty else { return [] }
     return [
       Finding(
         api: "whole",

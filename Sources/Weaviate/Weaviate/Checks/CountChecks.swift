@@ -12,7 +12,39 @@ enum CountChecks {
         || !collection.hasTenants && collection.counts.count > 1
     }
     return comparable.flatMap { compared($0, nodes: nodes, cluster) }
+      + collections.compactMap { unequalContent(of: $0, cluster) }
+      + settingsToLeaveOff(in: collections.filter(\.objectsDiffer), cluster)
       + failures(cluster) + ObjectTotalsCheck.findings(cluster, collections)
+  }
+
+  private static func unequalContent(of collection: Placement.Collection, _ cluster: ClusterView)
+    -> Finding?
+  {
+    guard let text = collection.contentDifference,
+      let view = cluster.views.first(where: { $0.comparisons[collection.name] != nil })
+    else { return nil }
+    return Finding(
+      api: "content-differs", about: Subject(.collection, collection.name),
+      samples: [(view.source(.comparison(collection.name)), text)],
+      values: ["collection": [collection.name], "sample": [text]])
+  }
+
+  /// The settings that would undo missed deletes, and that a differing collection does not have yet.
+  private static func settingsToLeaveOff(
+    in differing: [Placement.Collection], _ cluster: ClusterView
+  ) -> [Finding] {
+    let settings: [String?] = [
+      differing.allSatisfy(\.isAsync) ? nil : "async replication",
+      differing.allSatisfy { $0.deletionStrategy == "TimeBasedResolution" }
+        ? nil : "the deletion strategy TimeBasedResolution",
+    ]
+    let text: String = settings.compactMap(\.self).joined(separator: " or ")
+    guard !text.isEmpty, let view = cluster.views.first else { return [] }
+    return [
+      Finding(
+        api: "repair-settings-off", samples: [(view.source(.schemaLocal), "not set: \(text)")],
+        values: ["settings": [text]])
+    ]
   }
 
   /// Whether the counts are those of whole replicas, one on each node.

@@ -43,7 +43,7 @@ enum ObjectTotalsCheck {
       return [Finding(api: "holds-nothing", samples: collections.isEmpty ? schema : samples)]
     }
     let areAlike = collections.allSatisfy { collection in
-      !collection.objectsDiffer && !collection.isUndecided
+      !collection.objectsDiffer && !collection.isUndecided && collection.contentDifference == nil
         && (collection.factor == 1 || CountChecks.areReplicas(collection, nodes: nodes))
     }
     guard areAlike else { return [] }

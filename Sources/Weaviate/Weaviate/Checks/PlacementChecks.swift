@@ -11,6 +11,7 @@ enum PlacementChecks {
     // A cluster that was shrunk to one node keeps its factors, and works.
     let isOneNode = cluster.views.count == 1 && !ClusterIntactCheck.findings(cluster).isEmpty
     return (isOneNode ? [] : underReplicated(placement)) + readOnly(cluster) + notLoaded(cluster)
+      + unavailable(cluster, placement)
       + failedRequests(cluster) + allReplicated(placement)
   }
 
@@ -68,7 +69,8 @@ enum PlacementChecks {
     }
     guard result.isEmpty else { return result }
     let queried = cluster.views.filter { $0.shardStatuses.values.contains { !$0.isEmpty } }
-    guard !queried.isEmpty else { return [] }
+    let statuses = queried.lazy.flatMap { $0.shardStatuses.values.lazy.flatMap(\.values) }
+    guard !queried.isEmpty, !statuses.contains("UNAVAILABLE") else { return [] }
     return [
       Finding(
         api: "shards-writable",
@@ -77,6 +79,39 @@ enum PlacementChecks {
           return (view.source(.shards(collection)), "\(view.service): READY")
         })
     ]
+  }
+
+  /// From 1.40 on, a shard that is out of reach is a status of a successful response.
+  ///
+  /// Its own status is that of any replica that answers, so only `per_node_status` shows the others.
+  private static func unavailable(_ cluster: ClusterView, _ placement: Placement) -> [Finding] {
+    placement.collections.compactMap { collection in
+      let name: String = collection.name
+      func closed(_ view: NodeView) -> [String] {
+        (view.shardStatuses[name] ?? [:]).filter { shard, status in
+          let replicas: [String: String] = view.replicaStatuses[name]?[shard] ?? [:]
+          return status == "UNAVAILABLE" && replicas.values.allSatisfy { $0 == status }
+        }.keys.sorted()
+      }
+      let away: [String: Set<String>] = cluster.shards(of: name, in: "UNAVAILABLE")
+      let nodes: [String] = Set(away.values.joined()).sorted()
+      let blocked: NodeView? = cluster.views.first { !closed($0).isEmpty }
+      guard let view = blocked ?? cluster.views.first(where: { $0.shardStatuses[name] != nil }),
+        blocked != nil || !nodes.isEmpty
+      else { return nil }
+      let shards: [String] = blocked.map(closed) ?? away.keys.sorted()
+      let place: String = nodes.isEmpty ? "" : " on \(nodes.joined(separator: ", "))"
+      let total: Int = view.shardStatuses[name]?.count ?? 0
+      return Finding(
+        api: blocked == nil ? "replicas-unavailable" : "shards-unavailable",
+        about: Subject(.collection, name),
+        samples: [
+          (
+            view.source(.shards(name)),
+            "\(name): \(shards.count) of \(total) shards UNAVAILABLE\(place)"
+          )
+        ], values: ["collection": [name], "shards": shards, "nodes": nodes])
+    }
   }
 
   private static func notLoaded(_ cluster: ClusterView) -> [Finding] {

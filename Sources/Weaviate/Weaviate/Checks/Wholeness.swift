@@ -15,7 +15,7 @@ package struct Wholeness: Sendable {
   private static let separateFaults: Set<String> = Set(
     [
       "compression-mixed", "shards-read-only", "module-failed",
-      "fewer-replicas-than-factor",
+      "fewer-replicas-than-factor", "node-left",
     ]
     .map { "weaviate/api/\($0)" })
 

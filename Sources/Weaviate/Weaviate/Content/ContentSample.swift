@@ -18,9 +18,11 @@ package enum ContentSample {
   }
 
   /// Half are the latest writes, which a repair has most likely copied; the rest are spread over all.
-  static func ids(_ size: Int, of listing: ObjectListing) throws(TestResult.Reason)
-    -> [String]
-  {
+  ///
+  /// At the deadline, it chooses among the objects that it has listed so far.
+  static func ids(
+    _ size: Int, of listing: ObjectListing, until deadline: ContinuousClock.Instant? = nil
+  ) throws(TestResult.Reason) -> [String] {
     var latest: [ListedObject] = []
     var spread: [(rank: UInt64, id: String)] = []
     var page: [ListedObject] = try listing.page(after: "")
@@ -29,6 +31,7 @@ package enum ContentSample {
       // The hash mixes its first bytes best, and ids that are counted up differ in their last.
       spread += page.map { (FNV.hash($0.id.utf8.reversed()), $0.id) }
       spread = Array(spread.sorted { $0.rank < $1.rank }.prefix(size))
+      if let deadline, deadline <= .now { break }
       page = try listing.page(after: last.id)
     }
     return (latest.map(\.id) + spread.map(\.id)).distinct().prefix(size).sorted()

@@ -30,6 +30,10 @@ package struct ReplicaComparison: Equatable, Sendable {
   var skippedTenants: Int = 0
   /// The tenants whose replicas differ.
   var differingTenants: [String] = []
+  /// The objects whose properties and vectors were compared too.
+  package internal(set) var sampled: Int = 0
+  /// Those of `sampled` whose content differs although their times agree; nothing repairs them by itself.
+  package internal(set) var unequalInSample: Int = 0
 
   /// Whether its numbers are about all objects.
   package var isWhole: Bool { hasReachedEnd && !isResumed && skippedTenants == 0 }
@@ -108,6 +112,7 @@ package struct ReplicaComparison: Equatable, Sendable {
       "agreedUntil": .string(agreedUntil), "recentDifferences": .number(Double(recentDifferences)),
       "skippedTenants": .number(Double(skippedTenants)),
       "differingTenants": .array(differingTenants.map(JSONValue.string)),
+      "sampled": .number(Double(sampled)), "unequalInSample": .number(Double(unequalInSample)),
     ])
   }
 }
@@ -129,6 +134,8 @@ extension ReplicaComparison {
     recentDifferences = value["recentDifferences"]?.integer ?? 0
     skippedTenants = value["skippedTenants"]?.integer ?? 0
     differingTenants = (value["differingTenants"]?.elements ?? []).compactMap(\.string)
+    sampled = Int(UInt32(clamping: value["sampled"]?.integer ?? 0))
+    unequalInSample = Int(UInt32(clamping: value["unequalInSample"]?.integer ?? 0))
   }
 }
 

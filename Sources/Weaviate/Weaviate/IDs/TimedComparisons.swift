@@ -1,7 +1,7 @@
 import Essentials
 import Platform
 
-/// The comparisons of ids that fit into the time of one report.
+/// The comparisons of replicas that fit into the time of one report.
 struct TimedComparisons {
   let cluster: ClusterView
   /// By service.
@@ -30,6 +30,34 @@ struct TimedComparisons {
         : compare(collection, until: .now + share)
     }
     return results
+  }
+
+  /// Adds the content of a sample to each comparison that has found no missing object.
+  func addSamples(
+    to comparisons: inout [String: ReplicaComparison], seconds: Double, progress: (String) -> Void
+  ) {
+    guard includesEqualCounts, ClusterIntactCheck(cluster).objection == nil else { return }
+    let deadline: ContinuousClock.Instant = .now + .seconds(seconds)
+    let due: [Placement.Collection] = dueCollections.filter { collection in
+      collection.factor > 1 && comparisons[collection.name]?.idsDiffer == false
+    }
+    for (number, collection) in due.enumerated() {
+      guard var comparison = comparisons[collection.name] else { continue }
+      progress("comparing the content of \(collection.name)")
+      let nodes = comparison.replicas.compactMap { replica -> (String, NodeReader)? in
+        guard let view = cluster.view(ofService: replica.service) else { return nil }
+        return readers[replica.service].map { (view.displayName, $0) }
+      }
+      guard nodes.count == comparison.replicas.count else { continue }
+      let start: String = starts[collection.name] ?? ""
+      let tenants: [String?] =
+        collection.hasTenants ? loadedTenants(of: collection).filter { $0 > start } : [nil]
+      let sample = TimedSample(
+        collection: collection, nodes: nodes, mayBeInFlight: Self.inFlightTest(for: collection))
+      sample.add(
+        of: tenants, to: &comparison, until: .now + (deadline - .now) / (due.count - number))
+      comparisons[collection.name] = comparison
+    }
   }
 
   /// Those whose counts differ come first, and among equals the smaller.

@@ -147,19 +147,23 @@ package struct NodeQuery: Sendable {
       source: node.base + request.path)
   }
 
-  /// Compares the ids of replicas, for some seconds in all.
+  /// Compares the ids of replicas for some seconds in all, and a sample of their content for as many.
   private func comparisons(after responses: [SavedResponse], _ keys: [NodeEndpoint: String?])
     -> [SavedResponse]
   {
     guard endpoints.count > 1 else { return [] }
     let seconds: Double = comparisonSeconds ?? max(0, remainingSeconds) / 5
-    // A page that has begun in time may be read to its end.
-    let readers = endpoints.map { ($0.service, reader(of: $0, keys, seconds: 2 * seconds)) }
-    let comparisons = TimedComparisons(
-      cluster: ClusterView(expected: [], responses: responses),
-      readers: Dictionary(readers) { first, _ in first }, starts: comparisonStarts,
-      includesEqualCounts: comparesEqualCounts)
-    return comparisons.run(seconds: seconds, progress: progress).sorted { $0.key < $1.key }
+    let cluster = ClusterView(expected: [], responses: responses)
+    func timed() -> TimedComparisons {
+      // A page that has begun in time may be read to its end.
+      let readers = endpoints.map { ($0.service, reader(of: $0, keys, seconds: 2 * seconds)) }
+      return TimedComparisons(
+        cluster: cluster, readers: Dictionary(readers) { first, _ in first },
+        starts: comparisonStarts, includesEqualCounts: comparesEqualCounts)
+    }
+    var comparisons: [String: ReplicaComparison] = timed().run(seconds: seconds, progress: progress)
+    timed().addSamples(to: &comparisons, seconds: seconds, progress: progress)
+    return comparisons.sorted { $0.key < $1.key }
       .map { name, comparison in result(.comparison(name), comparison.json.members, endpoints[0]) }
   }
 

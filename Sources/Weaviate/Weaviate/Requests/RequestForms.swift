@@ -49,7 +49,7 @@ extension SavedResponse.APIRequest {
     case .count, .ownCount, .recount, .firstObject, .indexTest: "/v1/graphql"
     case .comparison(let collection), .equalObjects(let collection):
       "/v1/objects?class=\(collection)"
-    case .repair, .damage, .oldData, .unreadVolume, .otherData: ""
+    case .repair, .damage, .oldData, .unreadVolume, .otherData, .unusedVolumes: ""
     }
   }
 
@@ -58,7 +58,7 @@ extension SavedResponse.APIRequest {
     switch self {
     case .ready, .live, .firstObject, .recount, .comparison, .equalObjects, .indexTest, .repair,
       .damage,
-      .oldData, .unreadVolume, .otherData:
+      .oldData, .unreadVolume, .otherData, .unusedVolumes:
       1 << 16
     case .meta, .count, .ownCount, .shards, .shardingState, .nodesOf: 1 << 20
     case .tenants, .operations: 4 << 20

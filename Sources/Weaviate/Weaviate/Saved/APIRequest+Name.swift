@@ -25,6 +25,7 @@ extension SavedResponse.APIRequest {
     case .oldData: "old-data"
     case .unreadVolume: "unread-volume"
     case .otherData: "other-data"
+    case .unusedVolumes: "unused-volumes"
     case .indexTest: "index-test"
     case .firstObject(let collection): "first-object-\(collection)"
     case .tenants(let collection): "tenants-\(collection)"
@@ -36,6 +37,7 @@ extension SavedResponse.APIRequest {
     let fixed: [Self] = [
       .ready, .live, .meta, .nodes, .nodesVerbose, .statistics, .schema, .schemaLocal, .operations,
       .shardingState(""), .repair, .damage, .oldData, .unreadVolume, .otherData, .indexTest,
+      .unusedVolumes,
     ]
     // `count-own-` comes before its own prefix, `count-`.
     let prefixes: KeyValuePairs<String, (String) -> Self> = [

@@ -41,6 +41,8 @@ package struct SavedResponse: Sendable {
     case unreadVolume
     /// The folders beside its data path in which a node has the files of a node; it is never sent.
     case otherData
+    /// The volumes of the project that no container uses; it is never sent.
+    case unusedVolumes
   }
 
   /// The service whose API responded.
@@ -62,7 +64,7 @@ extension SavedResponse {
 
   /// Whether this program has written it, and no node.
   package var isRecord: Bool {
-    [.repair, .damage, .oldData, .unreadVolume, .otherData].contains(request)
+    [.repair, .damage, .oldData, .unreadVolume, .otherData, .unusedVolumes].contains(request)
   }
 
   /// Combines the files of an API folder: `<service>/<name>.json`, `.txt` and `.status`.

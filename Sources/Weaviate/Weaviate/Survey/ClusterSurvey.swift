@@ -74,9 +74,10 @@ package struct ClusterSurvey: Sendable {
   private static let order = [
     "several-leaders", "no-leader", "configuration-of-other-names", "leader-lost", "unreachable",
     "schema-differs-under-one-leader", "schema-differs", "schema-empty-while-led", "node-lags",
-    "fewer-names-than-nodes", "node-missing", "alone-in-gossip", "gossip-differs",
+    "fewer-names-than-nodes", "node-left", "node-missing", "alone-in-gossip", "gossip-differs",
     "node-unavailable", "nodes-failed", "statistics-failed", "shards-read-only", "objects-lost",
-    "replica-unreadable", "replica-empty", "counts-differ", "fewer-replicas-than-factor",
+    "replica-unreadable", "replica-empty", "counts-differ", "content-differs",
+    "fewer-replicas-than-factor",
     "not-ready",
   ]
 

@@ -173,6 +173,10 @@ package struct CollectionSurvey: Encodable, Equatable, Sendable {
           + (lacksRepair ? ", and no async replication repairs that" : ""))
       return
     }
+    if let difference = collection.contentDifference {
+      differs = true
+      issues.append(difference)
+    }
     if objects.isEmpty, !hasTenants, shards > 0 || !schemaOn.isEmpty { isUnknown = true }
     guard nodes > 1, !differs else { return }
     var gap: String? = collection.comparisonGap

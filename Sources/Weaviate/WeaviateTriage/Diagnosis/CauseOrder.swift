@@ -13,6 +13,8 @@ struct CauseOrder {
   let nodes: Set<String>
   /// The stopped clients that must not start before the cluster is repaired.
   let pausedClients: Set<String>
+  /// Whether the nodes are separate RAFT clusters, which any start of a node can merge.
+  let isSplit: Bool
 
   private static let stagesByID: [String: Stage] = [
     "weaviate/downgraded": .damagesData, "weaviate/release-wipes-data": .damagesData,
@@ -20,7 +22,7 @@ struct CauseOrder {
     "weaviate/config-value-invalid": .keepsFromRunning,
     "weaviate/cluster-auth-differs": .membership, "weaviate/replicas-diverged": .replicas,
     "weaviate/async-replication-off": .replicas, "weaviate/count-wrong": .replicas,
-    "weaviate/fill-unfinished": .replicas,
+    "weaviate/fill-unfinished": .replicas, "weaviate/replica-content-differs": .replicas,
     "weaviate/index-gap": .indexes, "weaviate/rebuild-unfinished": .indexes,
     "weaviate/compression-mixed": .indexes, "weaviate/clients-held": .access,
     "weaviate/objects-lost": .afterwards,
@@ -29,6 +31,15 @@ struct CauseOrder {
     .outOfMemory: .keepsFromRunning, .diskFull: .keepsFromRunning, .clusterMembership: .membership,
   ]
 
+  private static let splitIDs: Set<String> = [
+    "weaviate/raft-not-joined", "weaviate/raft-join-inconsistent", "weaviate/raft-split-kept",
+  ]
+  /// The causes that the repair of a split ends too, with the settings of `ClusterPlan`.
+  private static let partsOfSplit: Set<String> = Set(
+    [
+      "gossip-never-joined", "gossip-join-host", "gossip-join-port", "gossip-join-self",
+      "raft-expect-low", "raft-join-incomplete", "raft-merged-diverged",
+    ].map { "weaviate/\($0)" })
   private static let transientIDs: Set<String> = [
     "weaviate/still-starting", "weaviate/still-rejoining",
   ]
@@ -38,12 +49,43 @@ struct CauseOrder {
     guard cause.confidence > .possible else { return nil }
     if let stage = Self.stagesByID[cause.id] { return stage }
     if pausedClients.contains(cause.service ?? "") { return .afterwards }
-    let concernsCluster: Bool = cause.group == .weaviate || nodes.contains(cause.service ?? "")
-    return concernsCluster ? Self.stagesByClass[cause.failureClass] : nil
+    return concernsCluster(cause) ? Self.stagesByClass[cause.failureClass] : nil
+  }
+
+  private func concernsCluster(_ cause: FoundCause) -> Bool {
+    cause.group == .weaviate || nodes.contains(cause.service ?? "")
+  }
+
+  func arranged(_ entries: [DiagnosedCause]) -> [DiagnosedCause] {
+    byStage(isSplit ? withOneSplit(entries) : entries)
+  }
+
+  /// A split is one fault: its repair joins all nodes, and gives them the settings for that.
+  ///
+  /// Other faults of the nodes wait for it, unless they damage data or keep a node from running.
+  private func withOneSplit(_ entries: [DiagnosedCause]) -> [DiagnosedCause] {
+    guard
+      let split = entries.firstIndex(where: {
+        $0.score.confidence > .possible && Self.splitIDs.contains($0.score.id)
+      })
+    else { return entries }
+    var (before, after) = ([DiagnosedCause](), [DiagnosedCause]())
+    for (index, var entry) in entries.enumerated() where index != split {
+      let cause: FoundCause = entry.score
+      let stage: Stage? = stage(of: cause)
+      if Self.splitIDs.contains(cause.id) || Self.partsOfSplit.contains(cause.id) { continue }
+      let waits: Bool = [nil, .membership].contains(stage) && concernsCluster(cause)
+      if waits, entry.repair != nil {
+        entry.repair = nil
+        entry.score.facts.append("Repair \(entries[split].score.id) first.")
+      }
+      if index < split, !waits { before.append(entry) } else { after.append(entry) }
+    }
+    return before + [entries[split]] + after
   }
 
   /// The causes with a stage change places among themselves; all others stay where they are.
-  func arranged(_ entries: [DiagnosedCause]) -> [DiagnosedCause] {
+  private func byStage(_ entries: [DiagnosedCause]) -> [DiagnosedCause] {
     let staged: [(place: Int, stage: Stage)] = entries.indices.compactMap { place in
       stage(of: entries[place].score).map { (place, $0) }
     }

@@ -17,6 +17,9 @@ struct ClusterAnswer {
   /// Whether the nodes follow several leaders, which the table shows without a word about RAFT.
   private var isSplit: Bool = false
 
+  /// Which nodes have left the cluster, and with what.
+  private var departure: Finding?
+
   /// What became of the data of earlier containers; nil if the cluster holds objects.
   private var earlierData: EarlierData?
 
@@ -35,12 +38,13 @@ struct ClusterAnswer {
     }
   }
 
+  private static let removedID: String = "weaviate/node-removed"
   private static let raftDefinition: String =
     "RAFT is the protocol by which the nodes elect a leader and share the schema."
 
   init() {}
 
-  init(_ found: FindingSet, _ cluster: ClusterView, gaps: [String]) {
+  init(_ found: FindingSet, _ cluster: ClusterView, gaps: [String], volumes: [String]?) {
     let aboutLosses: [Finding] = [
       "weaviate/api/shards-never-stored", "weaviate/shards-emptied", "weaviate/repair-with-loss",
     ].flatMap { found.all($0) }
@@ -57,6 +61,8 @@ struct ClusterAnswer {
       + (earlierData.map { [$0.sentence] } ?? [])
     hints["weaviate/clients-held"] = found.all("weaviate/client-held")
       .flatMap { $0.values["reason"] ?? [] }.map { "It waits because \($0)." }
+    departure = found.all("weaviate/api/node-left").first
+    hints[Self.removedID] = [UnusedVolumes.sentence(on: volumes)]
     hints["weaviate/index-gap"] = gaps
     hints["weaviate/rebuild-unfinished"] = hints["weaviate/index-gap"]
     let differing = found.all("weaviate/api/counts-differ").first
@@ -83,7 +89,11 @@ struct ClusterAnswer {
     var (located, cause) = (candidate, candidate.cause)
     let earlier: EarlierData? = cause.id == "weaviate/data-not-persistent" ? earlierData : nil
     let isLost: Bool = !losses.isEmpty || earlier == .lost
-    if cause.id == "weaviate/objects-lost" {
+    if cause.id == Self.removedID, let departure {
+      // The remaining nodes only report it.
+      (cause.title, cause.service) = (departure.title, departure.values["voters"]?.first)
+      located.isServiceCertain = true
+    } else if cause.id == "weaviate/objects-lost" {
       let isProven: Bool = isLost || cause.supporting.contains("weaviate/api/objects-lost")
       if !isProven { cause.title = "Some objects may be lost" }
     } else if cause.id == "weaviate/index-gap", !cause.supporting.contains("weaviate/api/index-gap")
@@ -104,7 +114,9 @@ struct ClusterAnswer {
     let accepted = causes.filter { $0.confidence > .possible }.map(\.id)
     // A node that stalls may still answer gossip, and then no cause is proven.
     let own = (accepted.isEmpty ? ["weaviate/node-down"] : accepted).flatMap { hints[$0] ?? [] }
-    let all: [String] = (losses + possibleLosses + own).distinct()
+    let timedOut: Bool = causes.contains { $0.supporting.contains(ClusterErrors.timedOutID) }
+    let effect: [String] = timedOut ? ["As a result, too few nodes stay up to keep a leader."] : []
+    let all: [String] = (losses + possibleLosses + own + effect).distinct()
     let rest: [String] = all.count > 5 ? ["And \(all.count - 5) more."] : []
     let isAboutRaft: Bool = !isSplit && accepted.first?.hasPrefix("weaviate/raft-") == true
     return (all.prefix(5) + rest + (isAboutRaft ? [Self.raftDefinition] : [])).map {

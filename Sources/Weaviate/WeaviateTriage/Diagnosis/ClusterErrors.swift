@@ -8,14 +8,54 @@ import Weaviate
 
 /// Relates Weaviate's logged errors to its schema, its settings and its history.
 enum ClusterErrors {
+  static let timedOutID: String = "weaviate/starts-timed-out"
+  /// Half of the default of RAFT_BOOTSTRAP_TIMEOUT.
+  private static let shortTimeoutSeconds = 300.0
+
   /// The schema facts and the settings that belong to logged errors.
   static func linked(
     to findings: [Finding], _ cluster: ClusterView, _ evidence: StackEvidence, _ model: Stack
   ) -> [Finding] {
     let needs = CollectionNeeds(cluster, logged: FindingSet(findings))?.findings ?? []
-    guard let project = evidence.project, !project.weaviateClusters.isEmpty else { return needs }
     let logged = FindingSet(findings + needs)
-    return needs + WeaviateErrorSettings(model, logged: logged).findings
+    let hasSettings: Bool = evidence.project?.weaviateClusters.isEmpty == false
+    let settings: [Finding] =
+      hasSettings ? WeaviateErrorSettings(model, logged: logged).findings : []
+    return needs + settings
+      + timedOutStarts(logged, cluster, settings: hasSettings ? settings : nil)
+  }
+
+  /// The finding that no node is missing for another reason than a short timeout of its start.
+  ///
+  /// Without the settings, the time from a start to its exit shows that the timeout is short.
+  private static func timedOutStarts(
+    _ logged: FindingSet, _ cluster: ClusterView, settings: [Finding]?
+  ) -> [Finding] {
+    let exits: [Finding] = ["bootstrap-timeout", "rejoin-timeout"].flatMap { name in
+      logged.all("weaviate/raft/\(name)")
+    }
+    func isEarly(_ exit: Finding) -> Bool {
+      let start: Timestamp? = logged.finding("weaviate/raft/starting", about: exit.subject)?.last
+      guard exit.id == "weaviate/raft/rejoin-timeout", let start, let end = exit.last else {
+        return false
+      }
+      return (0..<shortTimeoutSeconds).contains(end.seconds(since: start))
+    }
+    let isShort: Bool =
+      settings?.contains { $0.id == "compose/weaviate/for-error/bootstrap-timeout" }
+      ?? exits.contains(where: isEarly)
+    let services: [String?] = exits.map(\.service)
+    let others: [ExpectedNode] = cluster.expected.filter { !services.contains($0.service) }
+    guard isShort, cluster.expected.count > 1, 2 * others.count < cluster.expected.count,
+      others.allSatisfy({ $0.isRunning == true }),
+      !logged.contains("weaviate/api/voters-without-service")
+    else { return [] }
+    return [
+      Finding(
+        id: timedOutID, kind: .log, severity: .neutral,
+        title: "Most nodes exit at the timeout of their start",
+        samples: exits.compactMap(\.samples.last))
+    ]
   }
 
   /// The finding that a node with a damaged RAFT store has no peer, by the stack and by its own log.

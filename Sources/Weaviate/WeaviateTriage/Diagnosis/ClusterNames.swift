@@ -128,7 +128,9 @@ struct ClusterNames {
 
   /// The values for recreating the services of stored voters, taken from a remaining service.
   private func lostVoters(_ stack: Deployment) -> [String: [String]?] {
-    let found = findings.all("weaviate/api/voters-without-service")
+    let found = ["voters-without-service", "node-left"].flatMap {
+      findings.all("weaviate/api/\($0)")
+    }
     let lost = Set(found.flatMap { $0.values["voters"] ?? [] }).sorted()
     guard !lost.isEmpty, let remaining = nodes.first, let service = stack[remaining.service] else {
       return [:]

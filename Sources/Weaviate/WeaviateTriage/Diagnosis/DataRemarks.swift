@@ -74,6 +74,32 @@ struct DataRemarks {
       ?? []
   }
 
+  /// What to do instead of a repair while async replication works.
+  var aboutLag: [String] {
+    base.findings.contains(RepairEvidence.fillID)
+      ? [] : ReplicaLag.caveats(base.findings, verify: command("verify"))
+  }
+
+  /// How much of the content was compared; an outage can leave differences that no id shows.
+  func aboutSample(in placement: Placement) -> [String] {
+    let replicated: [Placement.Collection] = placement.collections.filter { collection in
+      let hasObjects: Bool = collection.comparison?.replicas.contains { $0.listed > 0 } ?? false
+      return collection.factor > 1 && hasObjects && !collection.objectsDiffer
+    }
+    guard !replicated.isEmpty else { return [] }
+    let skipped: [String] = replicated.filter { $0.comparison?.sampled == 0 }.map(\.name)
+    guard skipped.isEmpty else {
+      return [
+        "The properties and vectors of the replicas of \(skipped.listed(max: 3)) were not compared; "
+          + "`\(command("verify"))` compares a sample."
+      ]
+    }
+    let size: Int = replicated.compactMap(\.comparison?.sampled).reduce(0, +)
+    return [
+      "The replicas have the same properties and vectors in a sample of \(size.counting("object"))."
+    ]
+  }
+
   var aboutEmptyCollections: [String] {
     let names = base.findings.all(ReadCheck.unlistedID).flatMap { $0.values["collection"] ?? [] }
     return names.distinct().prefix(3).map { ReadCheck.remark(on: $0) + "." }

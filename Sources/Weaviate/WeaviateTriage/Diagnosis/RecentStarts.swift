@@ -47,6 +47,15 @@ struct RecentStarts {
     return recent.map(\.service).sorted()
   }
 
+  /// The services that started without data a short time ago, and have run since.
+  func emptied(within seconds: Double) -> [String] {
+    containers.filter { container in
+      guard let started = container.state.started, let now else { return false }
+      return container.restartCount == 0 && hasStartedEmpty(container, since: started)
+        && now.seconds(since: started) < seconds
+    }.map(\.service)
+  }
+
   /// The finding that the member lists differ just after a restart, on a version that repairs them.
   var rejoinFindings: [Finding] {
     let services: [String] = restarted(within: Self.maxRejoinSeconds)

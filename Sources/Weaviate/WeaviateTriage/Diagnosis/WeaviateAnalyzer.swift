@@ -26,8 +26,11 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   /// What this program has kept about repairs and damage.
   private var records: [SavedResponse] = []
   private var repair: RepairEvidence?
-  /// The ids of the logged refusals that a whole cluster would repeat.
-  private var lastingRefusals: [String] = []
+  /// The ids of the logged errors that a whole cluster would repeat.
+  private var lastingErrors: [String] = []
+  private var deleteConflicts: DeleteConflicts?
+  /// Whether a node has logged the loss of a peer.
+  private var hadOutage: Bool = false
   private var decidingStep: DecidingStep = .verify
   /// The stopped clients that no report advises to start.
   private var pausedClients: Set<String> = []
@@ -40,7 +43,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   package var composeChecks: CheckList { .all }
   package var resolutionRules: [String: [String]] {
     var rules: [String: [String]] = ClusterFindings.endings
-    rules["weaviate/api/whole"]? += lastingRefusals.map { "!\($0)" }
+    rules["weaviate/api/whole"]? += lastingErrors.map { "!\($0)" }
     return rules
   }
 
@@ -137,7 +140,9 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     findings = repair?.applied(to: findings) ?? findings
     let running = Set(inspections.filter(\.state.isRunning).map(\.service))
     findings.merge(FindingSet(repair?.heldClients(running: running) ?? []))
-    let differ: Bool = reading.placement.collections.contains(where: \.objectsDiffer)
+    let differ: Bool = reading.placement.collections.contains { collection in
+      collection.objectsDiffer || collection.contentDifference != nil
+    }
     let fill: [Finding]? = repair?.unfinishedFill(
       running: running, replicasDiffer: differ,
       hasLeader: findings.contains("weaviate/api/one-leader"))
@@ -152,7 +157,6 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     caveats = ["index-unproven", "compression-shared"].compactMap { name in
       findings.all("weaviate/api/\(name)").first.map { $0.title + "." }
     }
-    if !findings.contains(RepairEvidence.fillID) { caveats += ReplicaLag.caveats(findings) }
     // A repair empties nodes on purpose, and leaves their data in the same volumes.
     let isEmptiedByRepair: Bool =
       repair?.causeID != nil || findings.contains(OldDataFindings.keptID)
@@ -175,9 +179,19 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
           + "cluster, run logtriage in the "
           + "compose folder.")
     }
-    lastingRefusals = ClusterErrors.lastingRefusals(findings, reading.cluster)
+    // While replicas differ or their repair is open, such reads are expected to fail.
+    if !differ, repair?.causeID == nil, !findings.contains(RepairEvidence.fillID) {
+      deleteConflicts = DeleteConflicts(findings, reading, containers: inspections, now: now)
+    }
+    lastingErrors =
+      ClusterErrors.lastingRefusals(findings, reading.cluster) + (deleteConflicts?.lastingIDs ?? [])
+    hadOutage = ["raft/heartbeat-failed", "gossip/marked-failed"].contains { name in
+      findings.contains("weaviate/\(name)")
+    }
     starts = NodeStarts(findings)
-    answer = ClusterAnswer(findings, reading.cluster, gaps: lasting.gapSentences)
+    answer = ClusterAnswer(
+      findings, reading.cluster, gaps: lasting.gapSentences,
+      volumes: UnusedVolumes.names(in: records))
     findings = ClusterErrors.correctingDowngrades(findings, evidence.engine, records: records)
     return ReadCheck.confirmingLosses(in: findings)
   }
@@ -243,7 +257,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     // Neither a journal nor a test needs a second kind of evidence.
     let proofs: Set<String> = [
       "weaviate/api/index-gap", "weaviate/rebuild-open", "weaviate/client-held",
-      "weaviate/repair-open-elsewhere", RepairEvidence.fillID,
+      "weaviate/repair-open-elsewhere", "weaviate/api/content-differs", "weaviate/api/node-left",
+      RepairEvidence.fillID,
     ]
     if refined.cause.id == repair?.causeID || !proofs.isDisjoint(with: refined.cause.supporting) {
       refined.cause.confidence = .confirmed
@@ -253,7 +268,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
 
   package func arranged(_ causes: [DiagnosedCause]) -> [DiagnosedCause] {
     CauseOrder(
-      nodes: Set(layout.expected.map(\.service)), pausedClients: pausedClients
+      nodes: Set(layout.expected.map(\.service)), pausedClients: pausedClients,
+      isSplit: reading.cluster.groups.count > 1 || !reading.outsiders.isEmpty
     ).arranged(causes)
   }
 
@@ -273,7 +289,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     }
     let data = DataRemarks(base: diagnosis.base, cluster: reading.cluster)
     remarks.caveats =
-      data.aboutOldData(on: RepairEvidence.unmarked(in: records)) + caveats
+      data.aboutOldData(on: RepairEvidence.unmarked(in: records)) + data.aboutLag + caveats
       + data.aboutIndexes(next: decidingStep) + data.aboutStops(causes: diagnosis.causes)
     remarks.caveats += data.aboutWayBack(repair?.journal, causes: diagnosis.causes)
     remarks.saferCommands = data.saferCommands(for: diagnosis.risks)
@@ -282,7 +298,18 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     if diagnosis.verdict != .faulty, !silent.isEmpty {
       remarks.caveats.append("Some requests to \(silent.listed(max: 3)) got no answer.")
     }
-    remarks.caveats += data.aboutReplicas(in: reading.placement) + data.aboutEmptyCollections
+    // While a replica catches up, its own note says what to run afterwards.
+    if !diagnosis.base.findings.contains(ReplicaLag.id) {
+      remarks.caveats += data.aboutReplicas(in: reading.placement)
+    }
+    if [.healthy, .recovered].contains(diagnosis.verdict) {
+      let wasAway: Bool = hadOutage || diagnosis.verdict == .recovered
+      if wasAway { remarks.caveats += data.aboutSample(in: reading.placement) }
+    }
+    if diagnosis.verdict != .faulty, let advice = deleteConflicts?.advice {
+      remarks.caveats.append(advice)
+    }
+    remarks.caveats += data.aboutEmptyCollections
     if let denied = DeniedAPIAccess(reading.cluster) { remarks.caveats.append(denied.caveat) }
     return remarks
   }

@@ -98,6 +98,7 @@ extension ClusterChecks {
 
   private func notEnabled(_ node: WeaviateNode) -> Finding? {
     guard let setting = node.setting("DEFAULT_VECTORIZER_MODULE"), setting.text != "none",
+      !node.ignores(setting.variable),
       !node.enabledModules.contains(setting.text), !node.hasVendorModule(setting.text)
     else { return nil }
     return CheckRule("compose/weaviate/module-not-enabled").finding(

@@ -26,6 +26,18 @@ extension CheckCase {
       fires: one("1.34.0", ["DEFAULT_VECTORIZER_MODULE": "text2vec-transformers"]),
       isSilent: one("1.34.0", ["DEFAULT_VECTORIZER_MODULE": "text2vec-cohere"])),
     CheckCase(
+      rule: "weaviate/module-not-enabled",
+      fires: one("1.39.0", ["DEFAULT_VECTORIZER_MODULE": "text2vec-transformers"]),
+      isSilent: one("1.40.0", ["DEFAULT_VECTORIZER_MODULE": "text2vec-transformers"])),
+    CheckCase(
+      rule: "weaviate/default-vectorizer-ignored",
+      fires: one("1.40.0", ["DEFAULT_VECTORIZER_MODULE": "text2vec-cohere"]),
+      isSilent: one("1.39.0", ["DEFAULT_VECTORIZER_MODULE": "text2vec-cohere"])),
+    CheckCase(
+      rule: "weaviate/default-vectorizer-ignored",
+      fires: one("1.41.3", ["DEFAULT_VECTORIZER_MODULE": "text2vec-cohere"]),
+      isSilent: one("1.41.3", ["DEFAULT_VECTORIZER_MODULE": "none"])),
+    CheckCase(
       rule: "weaviate/boolean-not-read", fires: one("1.34.0", ["AUTOSCHEMA_ENABLED": "no"]),
       isSilent: one("1.34.0", ["AUTOSCHEMA_ENABLED": "yes"]),
       fixes: ["w1.environment.AUTOSCHEMA_ENABLED=false"]),
