@@ -63,6 +63,8 @@ struct ClusterAnswer {
       .flatMap { $0.values["reason"] ?? [] }.map { "It waits because \($0)." }
     departure = found.all("weaviate/api/node-left").first
     hints[Self.removedID] = [UnusedVolumes.sentence(on: volumes)]
+    hints["weaviate/replica-content-differs"] = found.all("weaviate/api/content-differs")
+      .flatMap { $0.values["sample"] ?? [] }.map { "\($0)." }
     hints["weaviate/index-gap"] = gaps
     hints["weaviate/rebuild-unfinished"] = hints["weaviate/index-gap"]
     let differing = found.all("weaviate/api/counts-differ").first
@@ -90,9 +92,7 @@ struct ClusterAnswer {
     let earlier: EarlierData? = cause.id == "weaviate/data-not-persistent" ? earlierData : nil
     let isLost: Bool = !losses.isEmpty || earlier == .lost
     if cause.id == Self.removedID, let departure {
-      // The remaining nodes only report it.
-      (cause.title, cause.service) = (departure.title, departure.values["voters"]?.first)
-      located.isServiceCertain = true
+      cause.title = departure.title
     } else if cause.id == "weaviate/objects-lost" {
       let isProven: Bool = isLost || cause.supporting.contains("weaviate/api/objects-lost")
       if !isProven { cause.title = "Some objects may be lost" }

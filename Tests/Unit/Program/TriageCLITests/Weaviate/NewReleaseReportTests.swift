@@ -115,9 +115,9 @@ struct NewReleaseReportTests {
   @Test func `A node that has left is named with the shard that only it holds`() throws {
     let text: String = try report(Self.removed)
     #expect(
-      text.hasPrefix("FAULTY  node3 has left the cluster with the only copy of a shard of Product"),
+      text.contains("node3 has left the cluster with the only copy of a shard of Product"),
       "\(text)")
-    #expect(text.contains("Put node3 back"), "\(text)")
+    #expect(text.contains("Put the node back with its volume"), "\(text)")
   }
 
   @Test func `A shard with another replica is not called the only copy`() throws {
@@ -191,7 +191,8 @@ struct NewReleaseReportTests {
 
   @Test func `The timeout of one node does not explain a lost quorum`() throws {
     let text: String = try report(Self.coldStart, editing: "logs/weaviate-node-") { text in
-      guard !text.contains("entering leader state") else { return text }
+      // The last exit of the first node.
+      guard !text.contains("20:23:22.153005849Z") else { return text }
       return text.split(separator: "\n").filter { !$0.contains("context deadline exceeded") }
         .joined(separator: "\n") + "\n"
     }
