@@ -288,7 +288,8 @@ extension TerminalPage {
   /// Writes the table and the sentence of an effect.
   mutating func effect(_ effect: Effect, maxRows: Int) {
     if var table = effect.table {
-      let more = table.rows.count - min(table.rows.count, maxRows)
+      // A single further row takes no more room than its count.
+      let more = table.rows.count > maxRows + 1 ? table.rows.count - maxRows : 0
       table.rows.removeLast(more)
       let laidOut = TerminalTable(table: table, width: columns - 2).lines()
       for text in laidOut.header { line(text, .faint, indent: 2) }
