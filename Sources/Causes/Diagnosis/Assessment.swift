@@ -58,6 +58,14 @@ package struct Assessment: Equatable, Sendable {
   }
 }
 
+extension Assessment {
+  /// The assessment of a stack whose one fault is known without a diagnosis.
+  package init(fault id: String, title: String, explanation: String) {
+    self.init(verdict: .faulty, summary: title + ".")
+    causes = [FoundCause(id: id, confidence: .confirmed, title: title, explanation: explanation)]
+  }
+}
+
 /// The certainty of a cause.
 package enum Confidence: String, CaseIterable, Comparable, Sendable {
   case possible, likely, confirmed

@@ -35,6 +35,8 @@ package struct FixDiagnosis {
   package var options: [String] = []
   /// A note on an earlier repair that has not ended.
   package var unfinished: String?
+  /// The script of an unfinished repair or restore.
+  package var wayBack: WayBack?
   /// What `x-logtriage` and a sender's rules have done to the result.
   var disclosures: [String] = []
 
@@ -163,7 +165,7 @@ extension FixDiagnosis {
     assessment = report.assessment
     let redacted = redacts ? report.redacted(by: &redactor) : report
     (shown, changes) = (redacted.assessment, redacted.changes)
-    disclosures = redacted.disclosures
+    (disclosures, wayBack) = (redacted.disclosures, redacted.wayBack)
     problems = reading.outcome.problems
     self.redacts = redacts
     self.reading = reading
@@ -177,6 +179,7 @@ extension BundleReading {
   /// The reading after a short review of its remedies, as a report needs it.
   package func reviewed(_ environment: [String: String]) -> BundleReading {
     var reading = self
+    if let wayBack = wayBack(environment) { reading.outcome.report.add(wayBack) }
     reading.reviewRemedies(environment, isStrict: false)
     if let note = unfinishedRepair(environment) { reading.outcome.report.notes.insert(note, at: 0) }
     return reading
@@ -188,12 +191,22 @@ extension BundleReading {
     outcome.report.assessment.remedies = outcome.safeguards
   }
 
-  /// A note on a repair or restore of this project that was killed, or whose rollback failed.
+  /// The script of an unfinished restore of this project, or else that of its cluster's open repair.
+  package func wayBack(_ environment: [String: String]) -> WayBack? {
+    let labels = ProjectLabels(outcome.containers, planned: outcome.planned)
+    guard let project = labels.name else { return nil }
+    if let script = SnapshotStore(environment).interruptedScript(in: project) {
+      return WayBack(script: script, isRestoring: true)
+    }
+    guard !labels.folder.isEmpty else { return nil }
+    return RepairJournals.restoreScript(of: project, in: labels.folder).map { WayBack(script: $0) }
+  }
+
+  /// A note on a repair of this project that was killed, or whose rollback failed.
   package func unfinishedRepair(_ environment: [String: String]) -> String? {
     let labels = ProjectLabels(outcome.containers)
     guard !labels.folder.isEmpty else { return nil }
-    return labels.name.flatMap(SnapshotStore(environment).unfinishedRestore)
-      ?? FixJournal(environment).unfinishedNote(in: labels.folder)
+    return FixJournal(environment).unfinishedNote(in: labels.folder)
   }
 
   /// Adds to the remedies of a running stack the obstacles that its engine and compose show.

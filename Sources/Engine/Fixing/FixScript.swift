@@ -2,6 +2,7 @@ import Basics
 import Diagnosis
 import Findings
 import Redaction
+import ReportModel
 import StackModel
 
 /// The remedies of a diagnosis as a commented shell script.
@@ -26,7 +27,8 @@ package struct FixScript {
   package var text: String {
     let unfinished = diagnosis.unfinished.map { Self.comment("UNFINISHED: \($0)") } ?? []
     let disclosures = diagnosis.disclosures.flatMap { Self.comment("NOTE: \($0)") }
-    return Self.joined(unfinished + disclosures) + script
+    let wayBack = diagnosis.wayBack?.line.map { ["# " + $0] } ?? []
+    return Self.joined(unfinished + disclosures) + script + Self.joined(wayBack)
   }
 
   private var script: String {

@@ -155,6 +155,8 @@ package struct Workspace: Codable, Equatable, Sendable {
   package var inferredWriters: [String]?
   /// In a bundle: what was still open about a repair that `fix --apply` could not verify.
   package var unverifiedRepair: String?
+  /// In a bundle: the script of an unfinished repair or restore.
+  package var wayBack: WayBack?
   /// In a redacted bundle: the variables whose password Compose has shortened.
   package var cutAtDollar: [CutPassword.Location]?
 

@@ -121,6 +121,7 @@ package struct TriageRun {
       let observation = SanitizedText.line(String(open.prefix(Evidence.maxTextLength)))
       outcome.report.assessment.withholdRecovery(because: observation)
     }
+    if let wayBack = evidence.workspace?.wayBack { outcome.report.add(wayBack) }
     outcome.hasLocalFiles = evidence.workspace?.isOfSavedLog == true
     // A period without lines is no mistake if an incident is remembered from it.
     outcome.error =

@@ -16,6 +16,7 @@ extension TriageReport {
     for command in steps.flatMap({ [$0.command, $0.verify] }) + [assessment.nextCheck?.command] {
       redactor.keepUsers(of: command ?? "")
     }
+    redactor.keepUsers(of: wayBack?.script ?? "")
     // The placeholders of a model's answer keep their numbers to themselves.
     if let proposal { redactor.learn(proposal.reason + "\n" + (proposal.diff ?? "")) }
     let redaction = ReportRedaction(redactor)
@@ -80,6 +81,7 @@ class ReportRedaction {
     update(&report.errors.entries, redact)
     hide(&report.notes)
     hide(&report.disclosures)
+    update(&report.wayBack) { hide(&$0.script) }
     update(&report.novelty, redact)
     update(&report.topology) { hide(&$0.endpoint) }
     update(&report.cluster, redact)

@@ -116,6 +116,8 @@ package struct TriageReport: Sendable {
   package var notes: [String] = []
   /// What `x-logtriage` and a sender's rules have done to the result; every format shows these.
   package var disclosures: [String] = []
+  /// The script of an unfinished repair or restore, with which the report ends.
+  package var wayBack: WayBack?
   /// One sentence for each diff that redaction has left out.
   package var diffNotes: [String] = []
   /// The cluster as its nodes describe it; nil without API responses.

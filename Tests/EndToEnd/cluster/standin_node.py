@@ -7,6 +7,7 @@ node's own replicas; a write to an unknown collection makes it with guessed sett
 With ASYNC_INDEXING every write waits in a queue, which a node without that setting never works off.
 With LAB_SLOW and the default propagation timeout, a fill stores all objects and leaves a quarter unindexed.
 With LAB_VOTERS, a node is ready only while a majority of these runs.
+With LAB_UNLINKED and no RAFT_JOIN, gossip shows a node no other; one that starts while the node that it joins runs merges with it, as on 1.39.0.
 With LAB_SYNC, async replication runs all the time, unless ASYNC_REPLICATION_DISABLED is set.
 A node lists the users and roles of its leader, and checks keys against its own.
 Counts are too high, differently on each node, and a filter lists an outdated version too, as after updates and deletes.
@@ -21,7 +22,8 @@ import http.server, json, math, os, pathlib, re, secrets, signal, socket, thread
 ENV = os.environ
 NAME, DATA = ENV.get("CLUSTER_HOSTNAME", socket.gethostname()), pathlib.Path(ENV["PERSISTENCE_DATA_PATH"])
 IS_ALONE = ENV.get("RAFT_FORCE_ONE_NODE_RECOVERY") == "true"
-MEMBERS = [NAME] if IS_ALONE else ENV["LAB_MEMBERS"].split(",")
+IS_UNLINKED = "LAB_UNLINKED" in ENV and "RAFT_JOIN" not in ENV
+MEMBERS = [NAME] if IS_ALONE or IS_UNLINKED else ENV["LAB_MEMBERS"].split(",")
 ADDRESS = f"{socket.gethostbyname(socket.gethostname())}:8300"
 RAFT, LOCK = DATA / "raft/raft.db", threading.Lock()
 state = json.loads(RAFT.read_text()) if RAFT.exists() else None
@@ -142,8 +144,20 @@ def define(leader, name, collection):
 INTERNAL = {"state": lambda: state, "read": read, "store": store, "propagate": propagate, "define": define, "unindexed": unindexed, "register": register, "status": status, "compress": compress}
 
 
+def state_of_the_joined_node():
+    """None unless its container runs."""
+    try: address = socket.gethostbyname(ENV["CLUSTER_JOIN"].split(":")[0])
+    except (KeyError, OSError): return None
+    while True:
+        try:
+            if found := json.load(urllib.request.urlopen(f"http://{address}:8080/internal/state", b"[]", timeout=10)): return found
+        except OSError: time.sleep(0.3)
+
+
 def join():
     global state
+    if IS_UNLINKED and not IS_ALONE:
+        if joined := state_of_the_joined_node(): state = joined; (DATA / "merged").touch()
     if IS_ALONE:
         state["leader"] = NAME
         for collection in state["classes"].values():
@@ -417,9 +431,9 @@ def log(text): print(json.dumps({"action": "restapi_management", "level": "info"
 def shut_down(*received): log("Shutting down... "); stop(*received)
 log("Serving weaviate at http://[::]:8080")
 signal.signal(signal.SIGTERM, shut_down)
-if IS_ALONE: join()
+if IS_ALONE or IS_UNLINKED: join()
 server = Server(("", 8080), Handler)
-if not IS_ALONE: threading.Thread(target=join, daemon=True).start()
+if not IS_ALONE and not IS_UNLINKED: threading.Thread(target=join, daemon=True).start()
 if "LAB_SYNC" in ENV and "ASYNC_REPLICATION_DISABLED" not in ENV: threading.Thread(target=replicate, daemon=True).start()
 if IS_ASYNC: threading.Thread(target=work_off_queues, daemon=True).start()
 if ENV.get("GO_PROFILING_DISABLE") != "true": threading.Thread(target=Server(("127.0.0.1", int(ENV.get("GO_PROFILING_PORT", 6060))), Handler).serve_forever, daemon=True).start()

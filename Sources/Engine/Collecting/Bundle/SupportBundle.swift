@@ -3,7 +3,7 @@ import Basics
 import ComposeFile
 import Essentials
 import Docker
-import Findings
+package import Findings
 package import Intake
 package import Live
 import Redaction
@@ -198,10 +198,24 @@ package struct SupportBundle {
 
   /// Tells the reader of the bundle what is still open about an unverified repair.
   package mutating func addUnverifiedRepair(_ observation: String) {
+    changeWorkspace { $0.unverifiedRepair = observation }
+  }
+
+  /// Tells the reader of the bundle the script of an unfinished repair or restore.
+  package mutating func add(_ wayBack: WayBack) {
+    var shown: WayBack = wayBack
+    if let home = source.environment["HOME"], shown.script.hasPrefix(home + "/") {
+      shown.script = "~" + shown.script.dropFirst(home.count)
+    }
+    if isRedacted { shown.script = redactor.redact(shown.script) }
+    changeWorkspace { $0.wayBack = shown }
+  }
+
+  private mutating func changeWorkspace(_ change: (inout Workspace) -> Void) {
     guard let index = members.firstIndex(where: { member in member.name == Workspace.name }),
       var workspace = Workspace(json: members[index].bytes)
     else { return }
-    workspace.unverifiedRepair = observation
+    change(&workspace)
     members[index].bytes = workspace.json
     members[members.count - 1].bytes = manifest()
   }

@@ -132,12 +132,26 @@ package enum RepairJournals {
 
   /// Whether one is open, or may be since it cannot be read; the containers may be gone.
   package static func isOpen(in folder: String) -> Bool {
-    let names: [String] = (try? FileSystem.names(in: folder)) ?? []
-    return names.filter { $0.hasSuffix(RepairJournal.fileSuffix) }.contains { name in
-      guard let bytes = try? DescriptorSource(path: "\(folder)/\(name)").bytes(limit: maxBytes)
-      else { return true }
-      let journal = RepairJournal(String(decoding: bytes, as: UTF8.self))
+    texts(in: folder).contains { text in
+      guard let text else { return true }
+      let journal = RepairJournal(text)
       return journal?.isOpen == true || journal?.rebuilding.isEmpty == false
+    }
+  }
+
+  /// The script that takes an open repair of a project back; nil without its snapshot.
+  package static func restoreScript(of project: String, in folder: String) -> String? {
+    texts(in: folder, prefix: project + "-").compactMap { $0.flatMap(RepairJournal.init) }
+      .filter(\.isOpen).compactMap(\.restoreScript).first { FileSystem.kind(of: $0) != nil }
+  }
+
+  /// Nil for each one that cannot be read.
+  private static func texts(in folder: String, prefix: String = "") -> [String?] {
+    let names: [String] = (try? FileSystem.names(in: folder)) ?? []
+    return names.filter { $0.hasPrefix(prefix) && $0.hasSuffix(RepairJournal.fileSuffix) }.map {
+      name in
+      let bytes = try? DescriptorSource(path: "\(folder)/\(name)").bytes(limit: maxBytes)
+      return bytes.map { String(decoding: $0, as: UTF8.self) }
     }
   }
 }

@@ -122,6 +122,7 @@ extension RepairEngine {
       case let verdict: check = verdict
       }
     }
+    if !site.isInterrupted { showSkippedStep() }
     open[open.count - 1].isComplete = !site.isInterrupted
     noteBuiltImages()
     guard !site.isInterrupted, let verdict = judge(remedy, check: check) else {
@@ -161,8 +162,9 @@ extension RepairEngine {
     var failure: String?
     switch operation {
     case .step(let number, let task):
+      showSkippedStep()
       pendingStep = (number, redacted(task))
-      if !remedy.joinsCluster { showPendingStep() }
+      if !remedy.isSummarized { showPendingStep() }
     case .writeEdits:
       let files = try files(of: remedy)
       try journal.write(files)
@@ -170,13 +172,14 @@ extension RepairEngine {
         let verb = file.before == nil ? "created" : file.after == nil ? "removed" : "edited"
         showPendingStep()
         result.done.append("\(verb) \(file.path)")
-        if !remedy.joinsCluster { user.show("\(verb) \(file.path)") }
+        if !remedy.isSummarized { user.show("\(verb) \(file.path)") }
       }
       failure = site.accept(editsOf: remedy).map { "Compose does not accept the edit: \($0)" }
       // No node has seen these files, so even a cluster's repair can restore them.
       if failure != nil, remedy.isFinal { _ = try journal.restore(open.suffix(1).map(\.record)) }
     case .save(let copy): failure = save(copy)
     case .containers(let operations):
+      showPendingStep()
       failure = run(operations.filter { !$0.isRolling })
       for rolling in operations where rolling.isRolling && failure == nil {
         failure = roll(rolling, reloading: remedy.operations.filter(\.reloads))
@@ -189,13 +192,18 @@ extension RepairEngine {
       let line = redacted(ShellWord.line(["logtriage"] + call.words) ?? "logtriage cluster")
       if !remedy.isFinal { user.show("running \(line)") }
       result.done.append("began \(line)")
-      return site.run(cluster: call, announce: remedy.joinsCluster ? showPendingStep : nil)
+      return site.run(cluster: call, announce: remedy.isSummarized ? showPendingStep : nil)
     }
     return failure.map { .failed($0, hasAdvice: false) } ?? .done
   }
 
   private func showPendingStep() {
     if let (number, task) = pendingStep.take() { user.show(number, task) }
+  }
+
+  /// Accounts for a step that has ended without doing or saying anything.
+  private func showSkippedStep() {
+    if let (number, _) = pendingStep.take() { user.show(number, "Nothing to do") }
   }
 
   /// Returns the message of the first failure.

@@ -17,7 +17,7 @@ extension RepairEngine {
       let remedy: Remedy = diagnosis.assessment.remedies[rule]
       // Only the script can show an edit beside a hidden secret.
       let hasDiff: Bool = remedy.files.isEmpty || diagnosis.shown.remedies[rule].patch != nil
-      if remedy.joinsCluster, hasDiff {
+      if remedy.isSummarized, hasDiff {
         showSummary(ofRemedy: rule)
       } else {
         user.show(FixScript(diagnosis).plan(ofRemedy: rule))

@@ -65,7 +65,7 @@ extension RepairEngine {
       remedy.author != .rule && remedy.effect.isWorkaround ? .closed : .notAsked
     var hasInstructed = false
     var lastLine = 0.0
-    user.show("waiting for the result")
+    if !remedy.isSummarized { user.show("waiting for the result") }
     defer { if case .open = question { user.withdrawQuestion() } }
     return poll { now, seconds -> Observation? in
       var outcome = watch.observe(now, after: seconds)

@@ -19,6 +19,9 @@ extension Remedy {
 
   var isFinal: Bool { effect.kind == .movesData }
 
+  /// Whether its plan and its progress have a line for each step, and no commands.
+  var isSummarized: Bool { joinsCluster || isClusterRepair }
+
   var reverts: Bool { effect.kinds.contains(.reverts) }
 
   /// The services that run anew after it.

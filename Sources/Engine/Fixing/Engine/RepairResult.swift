@@ -1,3 +1,4 @@
+package import Findings
 import Intake
 
 /// How a run of ``RepairEngine`` has ended; no text has a secret.
@@ -50,6 +51,8 @@ package struct RepairResult: Sendable {
   package var notes: [String] = []
   /// The command that restores each service of which a snapshot was taken.
   package var restores: [(service: String, command: String)] = []
+  /// The script that restores the snapshot of a cluster.
+  package var wayBack: WayBack?
   /// Whether tables have lost rows, and nobody has accepted that.
   package var hasLostRows: Bool = false
   /// The commands that the user may want to run next, each group below its explanation.

@@ -2,13 +2,15 @@ import Basics
 import Collecting
 import Diagnosis
 package import Docker
+import JSON
 import Platform
 import StackModel
 
 extension Snapshot {
   /// The snapshot of all nodes of a Weaviate cluster, with the files from which Compose made them.
   ///
-  /// A restore starts the nodes in this order. `isTemporary` tells the files that a repair has added.
+  /// A restore gives the nodes their addresses in this order. `isTemporary` tells the files that a
+  /// repair has added.
   package init(ofCluster nodes: [ContainerInspection], isTemporary: (String) -> Bool)
     throws(FixFailure)
   {
@@ -39,5 +41,36 @@ extension Snapshot {
     self.init(
       project: project, title: "the cluster", members: members, parts: parts.outermost)
     (self.invocation, self.files) = (invocation, files)
+  }
+
+  /// Tells the script in which order the clusters start, and what each service has to list then.
+  package mutating func note(groups: [[String]], leaders: Int, collections: [String: [String]]) {
+    func containers(_ services: [String]) -> [String] {
+      services.compactMap { service in members.first { $0.service == service }?.container }
+    }
+    // Nodes that do not answer may be any number of clusters.
+    guard leaders > 0 else { return }
+    let lists: [[String]] = groups.joined().compactMap { service in
+      collections[service].map { names in containers([service]) + names.sorted() }
+    }
+    notes = [
+      "start-order": groups.map(containers), "leaders": [["\(leaders)"]], "collections": lists,
+    ]
+    .mapValues { (lines: [[String]]) in lines.map { $0.joined(separator: " ") + "\n" }.joined() }
+  }
+
+  /// Takes the output of `docker compose config`, with the variables that the containers have.
+  ///
+  /// With a RAFT setting that only the file has yet, restored nodes would merge their schemas.
+  package mutating func keep(settings text: String, withVariablesOf nodes: [ContainerInspection]) {
+    var config: [String: JSONValue] = JSONValue(text.utf8)?.members ?? [:]
+    var services: [String: JSONValue] = config["services"]?.members ?? [:]
+    for node in nodes {
+      let variables = node.environment.map { JSONValue.string($0.replacing("$", with: "$$")) }
+      let own: [String: JSONValue] = services[node.service]?.members ?? [:]
+      services[node.service] = .object(own.merging(["environment": .array(variables)]) { $1 })
+    }
+    config["services"] = .object(services)
+    settings = JSONValue.object(config).line
   }
 }

@@ -141,10 +141,18 @@ package struct SnapshotStore {
     }
   }
 
+  /// The script of a restore that has left a project with half of its files.
+  package func interruptedScript(in project: String) -> String? {
+    let own = folders.filter { folder in Self.owners(of: folder).first == project }
+    let folder = own.flatMap(Self.copies).first { folder in
+      Self.isRestoring(folder) && Self.restoreCommand(in: folder) != nil
+    }
+    return folder.map { folder in "\(folder)/\(Self.scriptName)" }
+  }
+
   /// Says how to finish a restore that has left a project with half of its files.
   func unfinishedRestore(in project: String) -> String? {
-    let own = folders.filter { folder in Self.owners(of: folder).first == project }
-    return own.flatMap(Self.copies).first(where: Self.isRestoring).flatMap(Self.restoreCommand)
+    interruptedScript(in: project).flatMap { script in ShellWord.line(["sh", script]) }
       .map { command in
         "The restore of a snapshot is unfinished. Start no container before you have run: \(command)"
       }

@@ -1,4 +1,5 @@
 import Findings
+import WeaviateAdmin
 import WeaviateCopy
 import Synchronization
 
@@ -11,17 +12,20 @@ final class CopyProgress: Sendable {
 
   /// The width of the terminal; nil if standard error is not one.
   private let columns: Int?
+  /// The repair that the copy belongs to, which shows the lines in its own way.
+  private let host: (any RepairHost)?
   private let state = Mutex(State())
   /// Returns to the start of the line and erases it (ECMA-48 EL).
   private static let erase = "\r\u{1b}[2K"
 
-  init(columns: Int?) { self.columns = columns }
+  init(columns: Int?, host: (any RepairHost)? = nil) { (self.columns, self.host) = (columns, host) }
 
   private func show(_ text: String) { CommandLineProgram.writeError(text) }
 
   /// Shows a notice at once, and other events at a limited rate.
   func update(_ event: ClusterCopy.Event) {
     let line = SanitizedText.line(Self.text(event))
+    if case .notice = event, let host { return host.log(line) }
     if case .notice = event { return show((columns == nil ? "" : Self.erase) + line + "\n") }
     let isDue = state.withLock { state in
       let now = ContinuousClock.now
@@ -31,6 +35,7 @@ final class CopyProgress: Sendable {
       return true
     }
     guard isDue else { return }
+    if let host { return host.logProgress(line) }
     show(columns.map { Self.erase + line.prefix(max(20, $0) - 1) } ?? line + "\n")
   }
 

@@ -75,6 +75,10 @@ enum CollectCommand: Command {
     let repair = live?.trackRepair(environment)
     if let open = repair?.unverified { collection.addUnverifiedRepair(open) }
     live?.withholdRecovery(for: repair)
+    if let wayBack = live?.wayBack(environment) {
+      collection.add(wayBack)
+      live?.outcome.report.add(wayBack)
+    }
     var quoted: [String] = []
     if let live, live.outcome.report.hasErrors, collection.includesSource {
       quoted = collection.addExcerpts(of: live.briefing())

@@ -55,7 +55,8 @@ final class FixSession: RepairUser {
       timeout: timeout, command: source.commandLine
     )
     (engine.proposer, engine.waivesSnapshots) = (proposer, source.waivesSnapshots)
-    let result = engine.run()
+    var result = engine.run()
+    result.wayBack = site.wayBack
     HistoryKeeper(of: diagnosis.containers, commandContext.environment).note(
       repairs: result.repairs)
     unverified?.record(result)
@@ -164,7 +165,9 @@ final class FixSession: RepairUser {
     -> CommandLineProgram.Outcome
   {
     let known = diagnosis.shown.summary
-    guard isScript else { return conclude(RepairResult(.interrupted, [known])) }
+    var result = RepairResult(.interrupted, [known])
+    result.wayBack = diagnosis.wayBack
+    guard isScript else { return conclude(result) }
     let script = FixScript(diagnosis, fixCommand: source.commandLine).interruption
     return (script, "", ExitStatus.incomplete.rawValue)
   }
@@ -231,6 +234,9 @@ final class FixSession: RepairUser {
     }
     if let command = result.undoCommand { show("\(command) restores the files.") }
     if let command = result.continuation { show("To continue:\n  \(command)") }
+    if let line = result.wayBack?.line {
+      if errors.isEmpty { show(line) } else { errors += SanitizedText.line(line) + "\n" }
+    }
     return (output, errors, status.rawValue)
   }
 
@@ -247,7 +253,8 @@ final class FixSession: RepairUser {
   }
 
   func show(_ label: String, _ text: String) {
-    let start = label.isEmpty ? "" : label + "  "
+    let isListNumber: Bool = label.first?.isNumber == true && label.last == "."
+    let start = label.isEmpty ? "" : label + (isListNumber ? " " : "  ")
     let lines = text.split(separator: "\n").flatMap {
       Wrapping.lines(String($0), width: commandContext.terminal.width - start.count)
     }

@@ -206,6 +206,9 @@ struct FixSource {
   {
     var reading = analysed
     if isReviewed { reading.keepIncidents(terminal.environment) }
+    if isReviewed, let wayBack = reading.wayBack(terminal.environment) {
+      reading.outcome.report.add(wayBack)
+    }
     reading.offerSafeguards()
     if isReviewed { reading.reviewRemedies(terminal.environment, isStrict: true) }
     var diagnosis = FixDiagnosis(reading, isRunning: isRunning, redacts: redacts)

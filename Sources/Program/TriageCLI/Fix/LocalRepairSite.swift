@@ -21,7 +21,10 @@ final class LocalRepairSite: RepairSite {
   private let again: String
   private let start = ContinuousClock.now
   private(set) var outputOfLastFailure: String = ""
-  private var shownRestoreLine: String?
+  /// The script of the snapshot from before the repair of a cluster, once there is one.
+  private(set) var wayBack: WayBack?
+  /// The warnings of the plan, which no step repeats.
+  private var planned: [String] = []
 
   private static let keptLines = 30
 
@@ -33,6 +36,8 @@ final class LocalRepairSite: RepairSite {
       diagnosis.containers, planned: diagnosis.planned, commandContext.environment)
     (self.source, self.commandContext) = (source, commandContext)
     (self.user, self.timeout, redactor) = (user, timeout, diagnosis.redactor)
+    // The refusal of a repair during a restore has that script itself.
+    wayBack = diagnosis.wayBack?.isRestoring == false ? diagnosis.wayBack : nil
     again =
       diagnosis.assessment.remedies.first(where: \.isClusterRepair).map {
         diagnosis.command(applying: $0, by: source.commandLine)
@@ -60,8 +65,14 @@ final class LocalRepairSite: RepairSite {
   func warnings(about remedy: Remedy) -> [String] {
     // The forecast of a split's first step covers the others.
     let calls = remedy.steps.flatMap { $0.clusterCalls ?? [] }
-      .filter { !remedy.joinsCluster || $0.verb == .setAside }
-    return calls.isEmpty ? [] : inFolder { ClusterStep.warnings(calls, commandContext) } ?? []
+      .filter { !remedy.joinsCluster || $0.verb == .setAside }.map(withWaiver)
+    planned = calls.isEmpty ? [] : inFolder { ClusterStep.warnings(calls, commandContext) } ?? []
+    guard remedy.isClusterRepair, !remedy.joinsCluster else { return planned }
+    return planned + [ClusterVerb.withoutSnapshot]
+  }
+
+  private func withWaiver(_ call: ClusterCall) -> ClusterCall {
+    call.verb == .setAside && source.waivesSnapshots ? call.adding(["--no-backup"]) : call
   }
 
   func accept(editsOf remedy: Remedy) -> String? {
@@ -99,9 +110,10 @@ final class LocalRepairSite: RepairSite {
   }
 
   func run(cluster call: ClusterCall, announce: (() -> Void)?) -> OperationResult {
-    let isWaived: Bool = call.verb == .setAside && source.waivesSnapshots
-    let call: ClusterCall = isWaived ? call.adding(["--no-backup"]) : call
-    let heading: StepHeading? = announce.map { StepHeading(commandContext.terminal, show: $0) }
+    let call: ClusterCall = withWaiver(call)
+    let heading: StepHeading? = announce.map {
+      StepHeading(commandContext.terminal, after: planned, show: $0)
+    }
     // The check changes nothing, and takes long.
     if call.verb == .verify { heading?.show() }
     let ended = inFolder { ClusterStep.run(call, timeout: timeout, commandContext, under: heading) }
@@ -112,11 +124,7 @@ final class LocalRepairSite: RepairSite {
     var redactor = redactor
     if !result.output.text.isEmpty || result.failure != nil { heading?.show() }
     if !result.output.text.isEmpty { user.show(redactor.redact(result.output.text)) }
-    // It is shown at once, since a repair that is killed prints no summary.
-    if let line = result.output.restoreLine, line != shownRestoreLine {
-      user.show(line)
-      shownRestoreLine = line
-    }
+    wayBack = result.output.wayBack ?? wayBack
     if let failure = result.failure {
       return .failed(
         "error: \(failure.reason)\nnext: \(failure.nextStep(again: again))", hasAdvice: true)

@@ -4,12 +4,14 @@ import Synchronization
 ///
 /// The lock keeps two threads of a step from calling the closure at the same time.
 final class StepHeading: @unchecked Sendable {
+  /// The warnings that the plan has shown.
+  let plan: [String]
   private let terminal: Terminal
   private let write: () -> Void
   private let isShown = Mutex(false)
 
-  init(_ terminal: Terminal, show: @escaping () -> Void) {
-    self.terminal = terminal
+  init(_ terminal: Terminal, after plan: [String], show: @escaping () -> Void) {
+    (self.terminal, self.plan) = (terminal, plan)
     write = show
   }
 

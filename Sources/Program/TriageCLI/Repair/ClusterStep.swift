@@ -1,8 +1,11 @@
 import Basics
 import Collecting
 import Diagnosis
+import Findings
+import Fixing
 import Live
 import Platform
+import ReportModel
 import Weaviate
 import WeaviateAdmin
 
@@ -56,9 +59,11 @@ enum ClusterStep {
 
   /// What the user has to know before agreeing to these steps; it changes nothing.
   static func warnings(_ calls: [ClusterCall], _ context: CommandContext) -> [String] {
-    calls.distinct(by: \.verb).flatMap { call -> [String] in
+    let signOfLife = SignOfLife { CommandLineProgram.writeError($0 + "\n") }
+    defer { signOfLife.end() }
+    return calls.distinct(by: \.verb).flatMap { call -> [String] in
       guard let words = try? parse(call, timeout: nil) else { return [] }
-      return (try? call.verb.forecast(repair(words, context), words)) ?? []
+      return (try? call.verb.forecast(repair(words, context, signOfLife), words)) ?? []
     }.distinct()
   }
 
@@ -67,7 +72,19 @@ enum ClusterStep {
     _ verb: ClusterVerb, _ words: CommandWords, _ context: CommandContext,
     under heading: StepHeading? = nil, _ work: (ClusterRepair) throws -> Void
   ) throws {
-    let repair = try repair(words, context, under: heading)
+    let signOfLife = SignOfLife { [isQuiet = words.has("--quiet")] line in
+      guard !isQuiet else { return }
+      heading?.show()
+      CommandLineProgram.writeError(line + "\n")
+    }
+    defer { signOfLife.end() }
+    let repair = try repair(words, context, signOfLife, under: heading)
+    if let script = SnapshotStore(context.environment).interruptedScript(in: repair.project),
+      let command = WayBack(script: script).command
+    {
+      throw RepairError.failed(
+        "nothing was changed: the restore of a snapshot is unfinished", next: "Run `\(command)`")
+    }
     if verb.needsOneCluster { try repair.requireOneCluster() }
     // From here on a signal ends the command between two calls, after its cleanup.
     Interruption.holdEverySignal()
@@ -83,7 +100,8 @@ enum ClusterStep {
   }
 
   private static func repair(
-    _ words: CommandWords, _ context: CommandContext, under heading: StepHeading? = nil
+    _ words: CommandWords, _ context: CommandContext, _ signOfLife: SignOfLife,
+    under heading: StepHeading? = nil
   ) throws -> ClusterRepair {
     let environment: [String: String] = context.environment
     var options = try ClusterRepair.Options(words, context)
@@ -97,7 +115,7 @@ enum ClusterStep {
     }
     let host = LocalRepairHost(
       commandContext: context, composeFiles: words.all("--file"), isQuiet: words.has("--quiet"),
-      heading: heading)
+      heading: heading, signOfLife: signOfLife)
     let transport = ContainerTransport(
       WebTransport(environment: environment, perHost: 16),
       engine: DockerProgram(environment: environment).name, environment: environment)

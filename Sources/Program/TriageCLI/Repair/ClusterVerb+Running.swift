@@ -1,4 +1,5 @@
 import Diagnosis
+import Findings
 import WeaviateAdmin
 import WeaviateCopy
 import WeaviateTriage
@@ -13,7 +14,10 @@ extension ClusterVerb {
   /// What the user has to know before agreeing to the step; it changes nothing.
   func forecast(_ repair: ClusterRepair, _ words: CommandWords) throws -> [String] {
     switch self {
-    case .setAside: try repair.forecast(settingAside: repair.nodes(words.operands))
+    case .setAside:
+      ((try? repair.forecast(settingAside: repair.nodes(words.operands))) ?? []) + [
+        try Self.wayBack(of: repair)
+      ]
     case .up, .restart: try repair.forecastOfStart()
     case .readdress where words.has("--now"): try repair.forecastOfStart()
     case .fill: repair.forecastOfFill()
@@ -24,14 +28,24 @@ extension ClusterVerb {
     }
   }
 
+  /// What a plan says of the way back where there is none.
+  static let withoutSnapshot: String =
+    "No snapshot is taken, so only a backup of your own brings the present state back."
+
+  private static func wayBack(of repair: ClusterRepair) throws -> String {
+    let command = "The result ends with the command that restores it, without later writes."
+    if repair.restoreScript != nil { return "The first snapshot stays the way back. \(command)" }
+    return try repair.takesSnapshot() ? "A snapshot is taken first. \(command)" : withoutSnapshot
+  }
+
   /// Runs the step; `output` goes to standard output, also after a failure.
   func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout StepOutput) throws {
     func nodes() throws -> [RepairNode] { try repair.nodes(words.operands) }
     func node(_ option: String) throws -> RepairNode { try repair.node(words.required(option)) }
     _ = try words.list("--trust").map(repair.node)
     // The step may begin the repair, or end it.
-    let earlier: String? = repair.restoreLine
-    defer { output.restoreLine = repair.restoreLine ?? earlier }
+    let earlier: String? = repair.restoreScript
+    defer { output.wayBack = (repair.restoreScript ?? earlier).map { WayBack(script: $0) } }
     switch self {
     case .wait:
       try repair.wait(for: nodes())
@@ -103,8 +117,11 @@ extension ClusterVerb {
     recovery.port = words["--port"].flatMap { Int($0) }
     let target = try repair.node(words.required("--to"))
     try repair.recover(repair.nodes(words.operands), into: target, recovery) { copy in
-      let report = copy.run(CopyProgress(columns: nil).update)
-      output.text += CopyPage(report, copy, width: 80, isRecovery: true).text
+      let report = copy.run(CopyProgress(columns: nil, host: repair.host).update)
+      // A round that has found nothing to copy is no news.
+      if !report.isRecovered || report.total.copied + report.total.deleted > 0 {
+        output.text += CopyPage(report, copy, width: 80, isRecovery: true).text
+      }
       return report
     }
   }

@@ -20,7 +20,8 @@ struct LocalRepairHost: RepairHost {
   let composeFiles: [String]
   let isQuiet: Bool
   /// The line that stands for the plan and the routine progress; nil where those are printed.
-  var heading: StepHeading?
+  let heading: StepHeading?
+  let signOfLife: SignOfLife
 
   private static let maxOutput = 256 << 20
   private static let fileAdvice =
@@ -164,7 +165,11 @@ struct LocalRepairHost: RepairHost {
     let journal = "\(FolderProject.resolved("."))/\(cluster.journal.path)"
     snapshot.files.append(journal)
     snapshot.earlierTexts[journal] = cluster.journal.text
-    (snapshot.settings, snapshot.clients) = (cluster.settings, cluster.clients)
+    snapshot.clients = cluster.clients
+    snapshot.note(
+      groups: cluster.startOrder.groups, leaders: cluster.startOrder.leaders,
+      collections: cluster.collections)
+    snapshot.keep(settings: cluster.settings, withVariablesOf: nodes)
     let taken = SnapshotStore(commandContext.environment).take(snapshot, progress: logLines)
     if let script = taken.script { return script }
     guard !isInterrupted else { throw RepairError.interrupted }
@@ -202,7 +207,7 @@ struct LocalRepairHost: RepairHost {
   }
 
   private func logLines(_ text: String) {
-    for line in text.split(separator: "\n") { log(String(line)) }
+    for line in text.split(separator: "\n") { logProgress(String(line)) }
   }
 
   func diagnose(_ project: String) -> (certain: [String], doubtful: [String]) {
@@ -234,16 +239,19 @@ struct LocalRepairHost: RepairHost {
   func ask(_ question: String) -> String? {
     guard commandContext.terminal.inputIsTerminal else { return nil }
     heading?.show()
-    CommandLineProgram.writeError(SanitizedText.lines(question))
-    // Signals are held during a repair, and Ctrl-C must still end the question.
-    while Poller.wait(reading: [.standardInput], timeout: .milliseconds(200)).isEmpty {
-      if isInterrupted { return nil }
+    return signOfLife.suspended {
+      CommandLineProgram.writeError(SanitizedText.lines(question))
+      // Signals are held during a repair, and Ctrl-C must still end the question.
+      while Poller.wait(reading: [.standardInput], timeout: .milliseconds(200)).isEmpty {
+        if isInterrupted { return nil }
+      }
+      return readLine()?.lowercased()
     }
-    return readLine()?.lowercased()
   }
 
   func log(_ line: String) {
-    guard !isQuiet else { return }
+    guard !isQuiet, heading?.plan.contains(line) != true else { return }
+    signOfLife.noteLine()
     heading?.show()
     CommandLineProgram.writeError(Self.printable(line) + "\n")
   }
@@ -255,6 +263,7 @@ struct LocalRepairHost: RepairHost {
 
   func logProgress(_ line: String) {
     guard let heading else { return log(line) }
+    signOfLife.note(progress: Self.printable(line))
     heading.showProgress(Self.printable(line))
   }
 

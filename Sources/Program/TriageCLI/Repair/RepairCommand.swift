@@ -1,5 +1,6 @@
 import Diagnosis
 import Findings
+import ReportModel
 import WeaviateAdmin
 import WeaviateTriage
 
@@ -37,7 +38,7 @@ struct StepOutput {
   /// Only a full `verify` has one.
   var verdict: ClusterVerdict?
   /// How to take back the repair that the step belongs to.
-  var restoreLine: String?
+  var wayBack: WayBack?
 
   var printed: String { text + (verdict.map { $0.line + "\n" } ?? "") }
 }
@@ -47,7 +48,7 @@ extension RepairCommand {
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var output = StepOutput()
-    var wayBack: String { output.restoreLine.map { SanitizedText.line($0) + "\n" } ?? "" }
+    var wayBack: String { output.wayBack?.line.map { SanitizedText.line($0) + "\n" } ?? "" }
     do {
       try ClusterStep.perform(verb, words, commandContext) { repair in
         try verb.run(repair, words, output: &output)
@@ -55,7 +56,10 @@ extension RepairCommand {
           throw RepairError.failed("the cluster is not whole", next: next)
         }
       }
-      return (output.printed, verb == .setAside ? wayBack : "", ExitStatus.nothingFound.rawValue)
+      return (
+        output.printed, [.setAside, .verify].contains(verb) ? wayBack : "",
+        ExitStatus.nothingFound.rawValue
+      )
     } catch let error as UsageError {
       return usageError("\(error)")
     } catch RepairError.notConfirmed(let plan) {
@@ -63,7 +67,7 @@ extension RepairCommand {
     } catch {
       let failure = ClusterStep.Failure(error, isInterrupted: commandContext.isInterrupted())
       let next = RepairError.advice(failure.next)
-      let errors = "\(wayBack)error: \(failure.reason)\nnext: \(next).\n"
+      let errors = "error: \(failure.reason)\nnext: \(next).\n\(wayBack)"
       return (output.printed, errors, failure.status.rawValue)
     }
   }

@@ -66,7 +66,9 @@ package struct JSONRenderer: Sendable {
         "enabled": .bool(report.isRedacted),
         "kinds": .object(
           report.redacted.sorted { $0.key < $1.key }.map { ($0.key, .integer($0.value)) }),
-        "notes": .strings(report.disclosures + report.notes + report.diffNotes),
+        "notes": .strings(
+          report.disclosures + report.notes + report.diffNotes
+            + [report.wayBack?.line].compactMap(\.self)),
       ]),
     ])
     return object.indented

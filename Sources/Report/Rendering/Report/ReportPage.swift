@@ -36,7 +36,7 @@ struct ReportPage {
   var document: Document {
     let read = isWhole ? "" : "Read: \(LookedAt(report).sentence). `--verbose` lists all; "
     return Document(
-      answers: answers(), sections: isReview ? reviewSections : sections,
+      answers: answers(), sections: (isReview ? reviewSections : sections) + wayBack,
       footer: "\(read)\(report.redactionPhrase). \(report.provenance)")
   }
 
@@ -262,6 +262,18 @@ struct ReportPage {
     return Item(
       Inline(diff.isEmpty ? step.action : step.actionBeforeDiff),
       diff + step.command.asList.map(Block.command) + why + check)
+  }
+
+  /// The script of an unfinished restore is the fix instead.
+  private var wayBack: [Section] {
+    guard report.wayBack?.isRestoring == false, let command = report.wayBack?.command else {
+      return []
+    }
+    let text: Inline = "This restores the cluster from its snapshot, without later writes:"
+    return [
+      Section(
+        "Way back", rank: .essential, anchor: "way-back", [.paragraph(text), .command(command)])
+    ]
   }
 
   private var nextCheck: Section {

@@ -52,6 +52,9 @@ package struct TerminalRenderer: Sendable {
     case .verbose:
       return ReportPage(report).document.text(columns: columns, usesColor: usesColor)
     }
+    if let line = report.wayBack?.line, !page.text.contains(report.wayBack?.command ?? line) {
+      page.verbatim(line, indent: 0)
+    }
     return page.text
   }
 
@@ -61,6 +64,7 @@ package struct TerminalRenderer: Sendable {
       suggestsModel: canAskModel && report.proposal == nil)
     let faults = report.answer.faults
     answer.write(on: &page)
+    guard report.wayBack?.isRestoring != true else { return }
     report.proposal?.write(on: &page, fixCommand: canApply ? fixCommand : nil)
     var hasRows = false
     if faults.isEmpty {

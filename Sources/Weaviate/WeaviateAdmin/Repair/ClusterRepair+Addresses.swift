@@ -1,5 +1,6 @@
 import Findings
 import JSON
+import Synchronization
 import Weaviate
 
 /// The one way to start nodes: each gets the IP address that it had, which RAFT has stored.
@@ -17,7 +18,7 @@ extension ClusterRepair {
 
   /// Starts stopped containers, also after a signal.
   func start(_ nodes: [RepairNode]) throws {
-    try startInOrder(addresses(of: nodes))
+    try startInOrder(nodes, at: addresses(of: nodes))
     try startAnywhere(nodes)
   }
 
@@ -55,7 +56,7 @@ extension ClusterRepair {
       let others: [String] = needed.subtracting(nodes.services).sorted()
       if !others.isEmpty { try call("-d", others, alone: alone) }
       try call("--no-start", wanted.services, alone: alone)
-      try startInOrder(old)
+      try startInOrder(wanted, at: old)
     }
     guard !stopped.isEmpty else {
       return try call("-d", wholeProject ? [] : wanted.services, alone: alone)
@@ -96,7 +97,7 @@ extension ClusterRepair {
     try run {
       if !part.restarted.isEmpty { try stop(part.restarted) }
     } finally: {
-      try startInOrder(old)
+      try startInOrder(all, at: old)
       try startAnywhere(all)
     }
   }
@@ -117,6 +118,18 @@ extension ClusterRepair {
         node: node, octets: octets, network: networks.count == 1 ? assigning?.key : nil,
         isFixed: assigning == nil)
     }.sorted { $0.octets.lexicographicallyPrecedes($1.octets) }
+  }
+
+  /// The clusters that the running nodes form now.
+  func startOrder() throws -> StartOrder {
+    let running: [StartOrder.Node] = try nodes.filter { try isReady($0, "live") }.map { node in
+      let hosts: [String] = ProjectClients.names(
+        of: node.service, config["services"]?[node.service])
+      return try .init(
+        service: node.service, hosts: hosts, environment: node.environment,
+        seen: statistics(of: node))
+    }
+    return StartOrder(of: running)
   }
 
   /// The order in which nodes keep their addresses when they are started by hand.
@@ -140,11 +153,22 @@ extension ClusterRepair {
     return log?.lines.last { $0.lowercased().contains("tcp transport") }
   }
 
+  /// Starts separate clusters each when the former is ready; after a signal, the rest stays stopped.
+  private func startInOrder(_ wanted: [RepairNode], at old: [NodeAddress]) throws {
+    for services in memory.startOrder.withLock({ $0.groups }).dropLast() {
+      let group: [RepairNode] = wanted.filter { services.contains($0.service) }
+      try startTogether(old.filter { group.contains($0.node) })
+      if !group.isEmpty { try startAnywhere(group) }
+      try wait(for: group)
+    }
+    try startTogether(old)
+  }
+
   /// Starts containers one after the other, without waiting for any.
   ///
   /// A node that cannot look up the one that it joins stays alone. So that one goes first, while
   /// idle containers hold the lower addresses.
-  private func startInOrder(_ old: [NodeAddress]) throws {
+  private func startTogether(_ old: [NodeAddress]) throws {
     let stopped = old.filter { (try? isRunning($0.node)) == false }
     let joined = stopped.filter { !$0.node.hasJoin && ($0.network != nil || $0.isFixed) }
     let isLate: Bool = stopped.first?.node.hasJoin == true && !host.isInterrupted

@@ -87,7 +87,7 @@ extension ClusterRepair {
     return found
   }
 
-  /// Lists these files and what repairs switched on, and how to undo each.
+  /// Lists these files, and how to remove each.
   ///
   /// With `keepsData` it offers no removal: the files may be the last copy of what is missing.
   /// Returns whether any of them can hold objects.
@@ -105,16 +105,18 @@ extension ClusterRepair {
       let removal: [String] = keepsData ? [] : ["rm", "-r"]
       items.append(("files in this folder", Self.shellLine(removal + left.files)))
     }
-    for name in journal.switchedOn where NodeQuery.isPlain(name) {
-      let command = try settingCommand(
-        name, replacing: #""asyncEnabled":true"#, by: #""asyncEnabled":false"#)
-      items.append(("async replication of \(name), which keeps its replicas in sync", command))
+    if let script = journal.restoreScript, host.size(of: script) != nil {
+      let words: [String] = (keepsData ? [] : ["rm", "-r"]) + [script.folderPrefix]
+      items.append(("the snapshot, with all data and the compose files", Self.shellLine(words)))
+    }
+    if journal.aside.isEmpty, !journal.switchedOn.isEmpty {
+      host.log("note: async replication of \(journal.switchedOn.listed(max: 5)) stays on")
     }
     guard !items.isEmpty else { return false }
     let advice: String =
       keepsData || left.isEmpty && !left.uncompared.isEmpty
       ? "keep the files" : "remove each when you are sure that nothing is missing"
-    host.log("the repair left these files and settings; \(advice):")
+    host.log("the repair left these files; \(advice):")
     for item in items {
       host.log("  \(item.what):")
       host.log("    \(item.command)")

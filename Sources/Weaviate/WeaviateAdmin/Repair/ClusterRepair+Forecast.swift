@@ -79,7 +79,7 @@ extension ClusterRepair {
   func rooms(for schema: [CollectionSchema], settingAside aside: [RepairNode]) throws -> [Room] {
     let sizes: [[ShardCopy]] = try nodes.map(shardSizes)
     let all: [ShardCopy] = Array(sizes.joined())
-    let isCopied: Bool = !aside.isEmpty && !options.waivesSnapshot && restoreLine == nil
+    let isCopied: Bool = !aside.isEmpty && !options.waivesSnapshot && restoreScript == nil
     let snapshot: Int = isCopied ? all.bytes : 0
     let indexFiles: [ShardCopy] = try nodes.flatMap(comingIndexFiles)
     let grown: [ShardCopy] = all.adding(indexFiles)

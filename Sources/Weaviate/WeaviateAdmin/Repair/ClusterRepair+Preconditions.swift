@@ -161,6 +161,8 @@ extension ClusterRepair {
       }
     }
     if clusters.values.contains(where: { $0.count > 1 }) { journal.isShared = true }
+    // After a kill, the nodes that still run know less than all did.
+    journal.startOrder = try startOrder().orFuller(journal.startOrder)
     journal.wereAllApart = Set(leaders.values).count == nodes.count
     return leaders
   }

@@ -1,28 +1,38 @@
 import JSON
 import Synchronization
-import Weaviate
+package import Weaviate
 
 /// What the snapshot before the repair of a split has to bring back.
 package struct ClusterSnapshot: Sendable {
   /// The output of `docker inspect` for the nodes, in the order of their addresses.
   package var containers: String
-  /// The output of `docker compose config`, with the variables that those containers have.
+  /// The output of `docker compose config`.
   package var settings: String
   /// The services that must not run during a restore.
   package var clients: [String]
+  package var startOrder: StartOrder
+  /// The collections in the own schema of each service that has returned it.
+  package var collections: [String: [String]]
   /// The journal's file in the current folder, and its text without this repair.
   package var journal: (path: String, text: String)
 }
 
 /// The way back from the repair of a split.
 extension ClusterRepair {
-  /// The line that says how to take an open repair back; nil if it has no snapshot, or no longer.
-  package var restoreLine: String? {
+  /// The script that takes an open repair back; nil if it has no snapshot, or no longer.
+  package var restoreScript: String? {
     let own: RepairJournal? = host.read(journalPath).flatMap(RepairJournal.init)
-    guard let journal = own ?? memory.marks.withLock({ $0?.newest }), journal.isOpen,
-      let script = journal.restoreScript, host.size(of: script) != nil
-    else { return nil }
-    return "To restore the cluster from its backup: \(Self.shellLine(["sh", script]))"
+    let journal: RepairJournal? = own ?? memory.marks.withLock { $0?.newest }
+    return journal?.restoreScript.flatMap {
+      journal?.isOpen == true && host.size(of: $0) != nil ? $0 : nil
+    }
+  }
+
+  /// Whether `set-aside` has yet to take the snapshot; half-moved data is worth none.
+  package func takesSnapshot() throws -> Bool {
+    let present: RepairJournal = try journal()
+    return !options.waivesSnapshot
+      && (!present.isOpen || present.stage == .listed && present.restoreScript == nil)
   }
 
   /// Stops all nodes, and returns the restore script of their snapshot, unless none is wanted.
@@ -30,7 +40,7 @@ extension ClusterRepair {
   /// `earlier` is the journal from before this command. If the snapshot fails, what ran runs again.
   func stopForSnapshot(after earlier: RepairJournal) throws -> String? {
     let present: RepairJournal = try journal()
-    guard present.stage == .listed, present.restoreScript == nil, !options.waivesSnapshot else {
+    guard try takesSnapshot() else {
       try stop(nodes)
       return present.restoreScript
     }
@@ -42,6 +52,7 @@ extension ClusterRepair {
     (before.revision, before.generation) = (present.revision + 1, present.generation + 1)
     let ordered: [RepairNode] = inOrderOfAddresses(nodes)
     let running: [RepairNode] = try nodes.filter(isRunning)
+    memory.startOrder.withLock { $0 = present.startOrder }
     try stop(nodes)
     do {
       return try host.take(snapshot(of: ordered, before))
@@ -61,28 +72,18 @@ extension ClusterRepair {
 
   private func snapshot(of ordered: [RepairNode], _ before: RepairJournal) throws -> ClusterSnapshot
   {
-    var containers: [JSONValue] = []
-    var services: [String: JSONValue] = config["services"]?.members ?? [:]
-    for node in ordered {
-      if try inspection(of: node) == nil {
-        try compose(["up", "--no-start", "--no-deps", "--no-recreate", node.service])
-      }
-      guard let container = try inspection(of: node) else {
-        throw RepairError.unexpected("\(node.service) has no container")
-      }
-      containers.append(container)
-      // With a RAFT setting that only the file has yet, restored nodes would merge their schemas.
-      let variables: [JSONValue] = (container["Config"]?["Env"]?.elements ?? [])
-        .compactMap(\.string).map { .string($0.replacing("$", with: "$$")) }
-      var settings: [String: JSONValue] = services[node.service]?.members ?? [:]
-      settings["environment"] = .array(variables)
-      services[node.service] = .object(settings)
+    let containers: [JSONValue] = try ordered.map { node in
+      if let container = try inspection(of: node) { return container }
+      try compose(["up", "--no-start", "--no-deps", "--no-recreate", node.service])
+      if let container = try inspection(of: node) { return container }
+      throw RepairError.unexpected("\(node.service) has no container")
     }
+    let present: RepairJournal = try journal()
     return ClusterSnapshot(
-      containers: JSONValue.array(containers).line,
-      settings: JSONValue.object(config.members.merging(["services": .object(services)]) { $1 })
-        .line,
+      containers: JSONValue.array(containers).line, settings: config.line,
       clients: ProjectClients.services(in: config, nodes: nodes.services),
+      startOrder: present.startOrder,
+      collections: present.inventory.schemas.mapValues { $0.compactMap { $0["class"]?.string } },
       journal: (journalPath, before.text))
   }
 }

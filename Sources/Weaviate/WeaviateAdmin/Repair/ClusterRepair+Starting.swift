@@ -1,4 +1,5 @@
 import JSON
+import Synchronization
 import Weaviate
 
 /// Waiting for nodes, and starting them in an order that forms one cluster.
@@ -61,6 +62,9 @@ extension ClusterRepair {
     try logForecastOfStart()
     let change: String = part?.renewed == [] ? "" : "apply the compose file, and "
     try confirm("\(change)start the nodes with their old addresses")
+    if let order = try? startOrder(), order.leaders > 1 {
+      memory.startOrder.withLock { $0 = order }
+    }
     // The start waits for the nodes then, and they wait for their modules.
     if exposure != .none { try startServicesOfNodes(renewing: part == nil) }
     if exposure == .replication {
@@ -245,6 +249,8 @@ extension ClusterRepair {
       }
     }
     try requireRestartable(nodes)
+    // Inside a larger command, its own start has decided about the order.
+    if !hasConfirmedPlan { try requireNoSplit((try? leaders(of: readyNodes())) ?? []) }
     let isExposed: Bool = try exposureOfStart() == .replication
     // Inside a larger command, its own start has protected the nodes.
     let needsSwitch: Bool = isExposed && !hasConfirmedPlan

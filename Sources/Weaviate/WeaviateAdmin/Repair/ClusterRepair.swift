@@ -43,17 +43,18 @@ package struct ClusterRepair: Sendable {
     let marks = Mutex<RepairMark.Reading?>(nil)
     /// By step, the services whose data is known to survive it.
     let safeServices = Mutex<[ContainerStep: Set<String>]>([:])
+    let startOrder = Mutex(StartOrder())
     /// The replication factor of each collection.
     let factors = Mutex<[String: Int]>([:])
   }
 
   let memory = Memory()
-  let host: any RepairHost
+  package let host: any RepairHost
   let transport: any NodeTransport
   var options: Options
   package private(set) var nodes: [RepairNode] = []
   /// The name of the compose project.
-  private(set) var project = "weaviate"
+  package private(set) var project = "weaviate"
   /// The project as `docker compose config` prints it.
   private(set) var config: JSONValue = .null
   /// The option that keeps `compose run` from pulling; old releases of compose have none.

@@ -81,7 +81,9 @@ package struct RepairJournal: Equatable, Sendable {
   /// When the repair was finished, in seconds since 1970; nil if it is open or the time is unknown.
   package var ended: Int?
   /// The path of the script that restores the snapshot from before the repair.
-  var restoreScript: String?
+  package var restoreScript: String?
+  /// The clusters from before the repair.
+  var startOrder = StartOrder()
 
   package init() {}
 
@@ -219,7 +221,7 @@ package struct RepairJournal: Equatable, Sendable {
       "outages": .object(outages.mapValues(JSONValue.string)),
       "uncheckedTenants": .object(uncheckedTenants.mapValues(list)),
       "rewrittenFolder": rewrittenFolder.map(JSONValue.string) ?? .null,
-      "access": .object(inventory.access.mapValues(\.json)),
+      "access": .object(inventory.access.mapValues(\.json)), "startOrder": startOrder.json,
     ]
     for (name, path) in Self.lists { members[name] = list(self[keyPath: path]) }
     for (name, path) in Self.flags { members[name] = .bool(self[keyPath: path]) }
@@ -276,6 +278,7 @@ extension RepairJournal {
     outages = (value["outages"]?.members ?? [:]).compactMapValues(\.string)
     rewrittenFolder = value["rewrittenFolder"]?.string
     vanished = VanishedObjects(journal: value)
+    startOrder = StartOrder(value["startOrder"])
     restoreScript = value["restoreScript"]?.string
     generation = min(value["generation"]?.integer ?? 1, 1 << 50)
     revision = min(value["revision"]?.integer ?? 0, 1 << 50)
