@@ -12,8 +12,8 @@ extension ClusterRepair {
     var usable: Int
 
     var phrase: String {
-      "about \(Phrase.number(needed >> 10 + 1)) MB \(place) "
-        + "(\(Phrase.number(max(0, usable) >> 10)) MB can be used)"
+      "about \(Phrase.number(needed >> 10 + 1)) MB \(place)"
+        + (needed < usable / 10 ? "" : " (\(Phrase.number(max(0, usable) >> 10)) MB can be used)")
     }
   }
 
@@ -46,13 +46,14 @@ extension ClusterRepair {
     let more: String =
       uncounted.isEmpty ? "" : ", and those of \(uncounted.distinct().listed(max: 3)) (not counted)"
     let room: [String] = try rooms(for: schema, settingAside: wanted).map(\.phrase)
+    let objects: Int = replicated.values.reduce(copied, +)
     let downtime: String =
-      "Downtime: all nodes stop for the first steps, and the clients until the end (hours for a "
-      + "million objects). Pause all other programs that use Weaviate."
+      "Downtime: all nodes stop for the first steps, and the clients until the end"
+      + (objects < 100_000 && more.isEmpty ? "" : " (hours for a million objects)")
+      + ". Pause all other programs that use Weaviate."
     let work: String =
-      "The repair copies up to \(Phrase.count(copied, "object")), and fills new replicas with up to "
-      + "\(Phrase.number(replicated.values.reduce(0, +)))\(more). An incomplete index is rebuilt. "
-      + "It needs \(room.joined(separator: ", and "))."
+      "The repair writes up to \(Phrase.count(objects, "object"))\(more). An incomplete index is "
+      + "rebuilt. It needs \(room.joined(separator: ", and "))."
     var leaders: [String: String] = [:]
     for node in nodes { leaders[node.service] = try? self.leaders(of: [node]).first }
     return [downtime, work] + inventory.warnings(aside: wanted, leaders: leaders)
