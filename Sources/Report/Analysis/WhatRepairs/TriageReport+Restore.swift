@@ -20,7 +20,7 @@ extension TriageReport {
     restoring.remedies = [
       Remedy(
         cause: id, title: task,
-        danger: "Start no container before that: its data may be half restored.",
+        danger: "Start no container until it has ended: the data may be half restored.",
         steps: [Remedy.Step(task, command: command)])
     ]
     (restoring.services, restoring.timeline) = (assessment.services, assessment.timeline)
