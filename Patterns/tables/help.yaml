@@ -572,7 +572,7 @@
       Where no rule has a repair, --patch tries your diff, and --ask that of a language model, up to
       three times. --yes confirms your own patch unless it has a danger warning; it never confirms a
       model's diff. The commands of an answer are never run. Before a diff or a migration runs, the
-      stored data is copied to a snapshot, which briefly pauses or stops the databases.
+      stored data is copied to a snapshot, which briefly pauses the containers that write it.
   examples:
     - logtriage fix
     - logtriage fix --apply
@@ -620,7 +620,7 @@
     - >-
       A server of the Model Context Protocol on standard input and output; the assistant starts it.
       Its tools are diagnose, log_lines, stack, file, explain and plan_fix. An answer has about
-      3,000 tokens at most, and passwords and keys are always hidden.
+      3,000 tokens at most, and its redaction cannot be turned off.
     - >-
       It reads files only below the FOLDERs (default: the current folder). It reads the logs and
       settings of any container. It changes nothing without --allow-fix.
@@ -655,7 +655,8 @@
   discussion:
     - >-
       The report is the same as from running analyze on all the logs at once. With --reproducible,
-      it is identical byte for byte, except that hidden values are not numbered.
+      it is identical byte for byte, except for the numbers of hidden values. A secret that one part
+      labels is hidden in all parts.
   examples:
     - logtriage merge a.part b.part --compose docker-compose.yaml
   statuses: *of-analysis
@@ -822,8 +823,9 @@
       message with fields. A line without a time follows the line before it.
     - *zones
     - >-
-      --follow takes containers and uncompressed log files. A pipe that stays open is always
-      followed.
+      --follow takes containers and uncompressed log files. Lines appear up to two seconds late, so
+      that a label in the next lines still hides a secret. Without --follow, a pipe is read to its
+      end first. One that stays open is followed on a terminal, and after ten seconds into a pipe.
   examples:
     - logtriage view --errors
     - logtriage view --since 14:03 --until 14:05 --timezone local
@@ -840,7 +842,8 @@
       services that you name. -p, -f, --env-file and --profile select one project, as in docker
       compose. Containers created or started later are added automatically.
     - >-
-      A finding appears within a second of its log line. The diagnosis describes the current state
+      A finding appears within a second of its log line, or within three beside a line that may
+      contain a secret. The diagnosis describes the current state
       and is shown whenever it changes. On exit, watch prints the full diagnosis, or writes it to
       the --report file.
     - >-

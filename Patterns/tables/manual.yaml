@@ -28,6 +28,9 @@
   input was missing, unreadable or damaged; the result may be incomplete
   .SH ENVIRONMENT
   .TP
+  COMPOSE_ENV_FILES
+  the default of \-\-env\-file, as in docker compose
+  .TP
   LOGTRIAGE_ASK
   the default command for asking a language model
   .TP
