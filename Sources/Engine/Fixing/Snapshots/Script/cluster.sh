@@ -191,9 +191,9 @@ finish_cluster_restore() {
   forget_present_cluster
   if [ -s collections ]; then
     compare_cluster
-    say "Each node has the collections that it had."
+    say "Restored. Each node has the collections that it had."
   else
-    say "The collections of the nodes were not compared, because this snapshot does not list them."
+    say "Restored. The collections of the nodes were not compared, because this snapshot does not list them."
   fi
   idle=$(for node in $members; do is_running "$node" || say "$node"; done | paste -s -d ' ' -)
   [ -z "$idle" ] || say "These nodes do not run: $idle. Run logtriage before you start them."

@@ -111,7 +111,8 @@ restore() {
   start_restored
   rm restoring
   trap 'exit 1' HUP INT TERM
-  say "Restored. The data that was replaced is kept; each of these scripts brings one state back, the oldest first:"
+  # A cluster has yet to be compared.
+  say "$(is_cluster || printf 'Restored. ')The data that was replaced is kept; each of these scripts brings one state back, the oldest first:"
   for name in $(set +f; printf '%s\n' before-restore-*); do say "  sh $PWD/$name/restore.sh"; done
   for name in $(set +f; printf '%s\n' half-restored-*); do [ ! -e "$name" ] || say "The files that an interrupted restore had left are in $PWD/$name."; done
   ! is_cluster || finish_cluster_restore
