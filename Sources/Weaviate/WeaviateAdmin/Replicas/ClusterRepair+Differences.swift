@@ -130,8 +130,11 @@ extension ClusterRepair {
           let earlier: Int = conflicts.count
           var lag = 0
           try inquiry.forEachDifference(in: partition) { states in
-            guard states.kind == .conflict else { return lag += 1 }
-            conflicts.append(Conflict(partition: partition, states: states))
+            if states.kind == .conflict {
+              conflicts.append(Conflict(partition: partition, states: states))
+            } else {
+              lag += 1
+            }
           }
           let readsPages: Bool = lag >= Self.minLagForPages && conflicts.count == earlier
           if lag > 0 { lagging.append((partition, readsPages)) }

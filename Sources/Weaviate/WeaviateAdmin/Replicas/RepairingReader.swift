@@ -38,7 +38,8 @@ struct RepairingReader {
     var hasConflict = false
     try inquiry.forEachDifference(in: partition) { states in
       guard states.kind == .lag, let holder = states.leadingHolder else {
-        return hasConflict = true
+        hasConflict = true
+        return
       }
       let path: String = partition.pathAtAll(ofObject: states.id)
       try repair.sendUntilAnswered(repair.node(holder), path, permit: Permit()) {

@@ -1,6 +1,7 @@
-@testable import Weaviate
 import JSON
 import Testing
+
+@testable import Weaviate
 
 struct StartOrderTests {
   /// `seen` has the leader of each member that gossip shows to the node.

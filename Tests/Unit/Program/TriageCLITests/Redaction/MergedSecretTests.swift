@@ -1,7 +1,8 @@
-@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
+
+@testable import TriageCLI
 
 /// `merge` hides in every part what one of them labels.
 struct MergedSecretTests {

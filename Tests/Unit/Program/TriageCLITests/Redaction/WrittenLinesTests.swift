@@ -1,7 +1,8 @@
-@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
+
+@testable import TriageCLI
 
 /// A file with log lines is passed on, and hides what a ticket hides.
 struct WrittenLinesTests {

@@ -1,14 +1,15 @@
-@testable import Analysis
-@testable import Collecting
-@testable import Monitoring
-@testable import TriageCLI
-@testable import Viewing
 import Docker
 import Foundation
 import Live
 import Redaction
 import TestSupport
 import Testing
+
+@testable import Analysis
+@testable import Collecting
+@testable import Monitoring
+@testable import TriageCLI
+@testable import Viewing
 
 /// A label in a later line counts in pipes and followed logs too.
 struct FollowedSecretTests {

@@ -1,8 +1,9 @@
-@testable import TriageCLI
 import Foundation
 import Synchronization
 import TestSupport
 import Testing
+
+@testable import TriageCLI
 
 /// Bundles that name the script of an unfinished repair or restore.
 struct WayBackTests {

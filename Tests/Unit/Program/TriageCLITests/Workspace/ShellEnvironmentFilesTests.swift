@@ -1,4 +1,3 @@
-@testable import TriageCLI
 import Analysis
 import Collecting
 import ComposeFile
@@ -8,6 +7,8 @@ import Redaction
 import ReportModel
 import TestSupport
 import Testing
+
+@testable import TriageCLI
 
 /// `COMPOSE_ENV_FILES` is the default of `--env-file`.
 struct ShellEnvironmentFilesTests {
