@@ -28,7 +28,8 @@ struct RepairingReader {
 
   /// Copies the newest version of each lagging object to all replicas, and reads no conflict.
   ///
-  /// Only a partition without conflicts may be read in pages. Returns whether it has met one.
+  /// Only a partition without conflicts may be read in pages. Returns whether it has met one that
+  /// the last comparison of a fill would miss; that finds content which differs at equal times.
   @discardableResult
   func repairLag(of partition: CopyPartition, _ inquiry: ReplicaInquiry, readsPages: Bool) throws
     -> Bool
@@ -38,7 +39,7 @@ struct RepairingReader {
     var hasConflict = false
     try inquiry.forEachDifference(in: partition) { states in
       guard states.kind == .lag, let holder = states.leadingHolder else {
-        hasConflict = true
+        hasConflict = hasConflict || !states.deletes.isEmpty || states.yieldsToRead
         return
       }
       let path: String = partition.pathAtAll(ofObject: states.id)

@@ -102,6 +102,9 @@ struct StoredReplicas {
     switch (request.method, path.dropFirst().first, path.count) {
     case (.get, "schema", 2): return Self.json(.object(["classes": .array(exists ? [schema] : [])]))
     case (.get, "schema", 3): return Self.json(schema)
+    case (.put, "schema", 3):
+      strategy = body["replicationConfig"]?["deletionStrategy"]?.string ?? strategy
+      return Self.json(schema)
     case (.post, "schema", 2):
       exists = true
       return Self.json(schema)
