@@ -25,7 +25,7 @@ struct TicketExcerptTests {
     let filler = String(repeating: "pass\n", count: line.number - 3)
     try project.save(
       "api/tools.py",
-      "def need(name):\n    return table[name]\n\(filler)DEMO = sha(b'open-sesame')\n")
+      "def need(name):\n    return table[name]\n\(filler)DEMO_SUM = sha(b'open-sesame')\n")
     try project.add("api", exit: 1, log: Self.trace)
     var text = project.report("--format", "markdown")
     if isBundle {
@@ -34,7 +34,7 @@ struct TicketExcerptTests {
         arguments: ["-f", project.path + "/compose.yaml", "-o", bundle], terminal: project.terminal)
       text = String(decoding: try Data(contentsOf: URL(filePath: bundle)), as: UTF8.self)
     }
-    #expect(text.contains("open-sesame") == line.isQuoted)
+    #expect(text.contains("DEMO_SUM") == line.isQuoted && !text.contains("open-sesame"))
   }
 
   @Test func aTicketNamesAMountWithoutTheFoldersOfTheHost() throws {
