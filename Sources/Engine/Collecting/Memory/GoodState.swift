@@ -39,8 +39,6 @@ struct ProjectMemory: Codable, Equatable, Sendable {
   private static let lastingSeconds = 86_400.0
 
   var schema: String = Self.schema
-  /// Nil in a file that has seals only for recognised secrets.
-  var allValuesSealed: Bool? = true
   /// That of the key of its hashes.
   var fingerprint: UInt64?
   var project: String

@@ -20,7 +20,7 @@ package struct MemoryStore: Sendable {
   /// The age in seconds at which a draft is taken for that of a killed run.
   private static let draftSeconds = 60.0
   /// How a file of the present schema begins, since its keys are sorted.
-  private static let start = Array(#"{"allValuesSealed":"#.utf8)
+  private static let start = Array(#"{"fingerprint":"#.utf8)
 
   package let folder: String
   let keyFile: KeyFile
@@ -55,11 +55,7 @@ package struct MemoryStore: Sendable {
     let data = Data((try? DescriptorSource(path: path).bytes(limit: Self.maxBytes)) ?? [])
     let memory = try? JSONDecoder().decode(ProjectMemory.self, from: data)
     let schema = memory?.schema ?? (try? JSONDecoder().decode(Head.self, from: data))?.schema ?? ""
-    if schema == ProjectMemory.schema {
-      guard let memory else { return .damaged }
-      return .memory(
-        memory.allValuesSealed == true ? memory : memory.sealingValues(with: keyFile.key()))
-    }
+    if schema == ProjectMemory.schema { return memory.map(Reading.memory) ?? .damaged }
     if ProjectMemory.plainSchemas.contains(schema) {
       return memory.map { plain in .memory(plain.converted(with: keyFile.key())) } ?? .damaged
     }

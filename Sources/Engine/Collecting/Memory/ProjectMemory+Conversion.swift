@@ -1,4 +1,3 @@
-import Analysis
 import Basics
 import ComposeFile
 import Intake
@@ -13,7 +12,7 @@ extension ProjectMemory {
     var memory = self
     memory.schema = Self.schema
     memory.fingerprint = key.fingerprint
-    (memory.texts, memory.allValuesSealed) = ([:], true)
+    memory.texts = [:]
     let folder = ProjectFolder(folder)
     for state in services.sorted(by: { $0.key < $1.key }).flatMap(\.value) {
       let new = state.files.filter { _, name in memory.texts[key.name(ofPlain: name)] == nil }
@@ -32,25 +31,6 @@ extension ProjectMemory {
         state.identity = key.identity(ofPlain: plain.identity)
         state.files = plain.files.mapValues(key.name(ofPlain:))
         return state
-      }
-    }
-    return memory
-  }
-
-  /// The same states with seals for all unknown values, given those that seal only recognised secrets.
-  func sealingValues(with key: HashKey) -> ProjectMemory {
-    var memory = self
-    memory.allValuesSealed = true
-    var done: Set<String> = []
-    for state in services.sorted(by: { $0.key < $1.key }).flatMap(\.value)
-    where !done.isSuperset(of: state.files.values) {
-      let files = state.files.compactMapValues { name in texts[name] }
-      var literals = HiddenLiterals(.builtIn)
-      literals.keep(Self.project(of: files)) { path in files[path] }
-      for (path, name) in state.files.sorted(by: <) where done.insert(name).inserted {
-        memory.texts[name] = files[path].map { text in
-          SealedText(text).sealingValues(of: path, by: literals, key: key).text
-        }
       }
     }
     return memory

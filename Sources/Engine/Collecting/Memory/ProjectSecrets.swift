@@ -9,9 +9,8 @@ struct ProjectSecrets {
   private let sources: SourceFolder
   private let policy: EnvironmentPolicy
   private var redactor = Redactor()
-  private var literals = HiddenLiterals(.builtIn)
 
-  /// A shorter word that nothing marks as a secret counts as a setting; so does a harmless one of
+  /// A shorter word that nothing marks as a secret counts as a setting; so does a plain one of
   /// fewer than `plain` letters.
   private static let minBytes = (mixed: 8, plain: 12)
 
@@ -20,7 +19,6 @@ struct ProjectSecrets {
     self.sources = sources
     policy = EnvironmentPolicy(project, names: []) { path in texts[path] }
     redactor.hidesUsers = false
-    literals.keep(project) { path in texts[path] }
     for (path, text) in texts.sorted(by: <) {
       redactor.learn(file: path, Array(text.utf8), isSecret: sources.holdsOnlySecrets(path))
       guard isEnvironment(path) else { continue }
@@ -48,7 +46,6 @@ struct ProjectSecrets {
       word.lowerBound..<(loginEnds.first(where: word.contains) ?? word.upperBound)
     }
     return SealedText(sealing: known + suspected, of: bytes, key: key)
-      .sealingValues(of: path, by: literals, key: key)
   }
 
   /// What the redactor hides, personal data too.
@@ -82,18 +79,7 @@ struct ProjectSecrets {
     policy.secrets(in: line).flatMap { part in part.split(whereSeparator: \.isWhitespace) }
       .filter { word in
         word.utf8.count >= (word.allSatisfy(\.isLetter) ? Self.minBytes.plain : Self.minBytes.mixed)
-          || word.utf8.count >= Self.minBytes.mixed && !literals.isHarmless(Array(word.utf8))
       }
-  }
-}
-
-extension SealedText {
-  /// The text with further seals for the literals and values that are not known to be harmless.
-  func sealingValues(of path: String, by literals: HiddenLiterals, key: HashKey) -> SealedText {
-    let bytes = Array(text.utf8)
-    guard let syntax = literals.syntax(ofFile: path, bytes) else { return self }
-    return SealedText(
-      sealing: literals.unknownRanges(in: bytes, syntax, besides: ranges), of: bytes, key: key)
   }
 }
 

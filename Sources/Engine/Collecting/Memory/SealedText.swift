@@ -56,8 +56,6 @@ struct SealedText {
 
   var hasSeals: Bool { !seals.isEmpty }
 
-  var ranges: [Range<Int>] { seals.map(\.range) }
-
   /// The text before the first seal; nil without one.
   var start: String? {
     seals.first.map { seal in

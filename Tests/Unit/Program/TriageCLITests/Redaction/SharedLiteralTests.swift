@@ -58,16 +58,6 @@ struct SharedLiteralTests {
     return String(decoding: try Data(contentsOf: URL(filePath: path)), as: UTF8.self)
   }
 
-  private func storedValues() throws -> [String] {
-    try Self.values.filter { value in try project.shell("grep -rq '\(value)' ../state") == 0 }
-  }
-
-  private func rememberGoodState() throws {
-    project.remembers = true
-    try project.add("api", log: #"10.0.0.1 - - "GET /items HTTP/1.1" 200 15"#)
-    _ = project.report()
-  }
-
   private static let outputs = [
     "terminal", "markdown", "html", "json", "sarif", "junit", "github", "prompt", "bundle.tar",
   ]
@@ -90,32 +80,5 @@ struct SharedLiteralTests {
     try project.add("api", exit: 1, log: "giving up")
     let text = try text(of: output)
     #expect(text.contains("shop.yaml") && !text.contains("kettle"), "\(text)")
-  }
-
-  @Test func aGoodStateHasOnlyHarmlessValues() throws {
-    try rememberGoodState()
-    #expect(try storedValues() == [])
-    #expect(try project.shell("grep -rq 'level: info' ../state") == 0)
-  }
-
-  @Test func anyCommandSealsTheValuesOfAnEarlierGoodState() throws {
-    try rememberGoodState()
-    let store = try #require(MemoryStore(project.terminal.environment))
-    let path = try #require(StateFolder.paths(in: store.folder).first)
-    guard case .memory(let sealed) = store.read(path) else {
-      throw CocoaError(.fileReadCorruptFile)
-    }
-    var earlier = sealed
-    earlier.allValuesSealed = nil
-    let name = try #require(sealed.services["api"]?.first?.files["conf/shop.yaml"])
-    earlier.texts[name] = Self.files["conf/shop.yaml"]
-    #expect(store.write(earlier))
-    #expect(try storedValues() == ["copperkettle"])
-    _ = ExplainCommand.run(arguments: ["container/crashes"], terminal: project.terminal)
-    guard case .memory(let converted) = store.read(path) else {
-      throw CocoaError(.fileReadCorruptFile)
-    }
-    #expect(try storedValues() == [])
-    #expect(converted == sealed)
   }
 }

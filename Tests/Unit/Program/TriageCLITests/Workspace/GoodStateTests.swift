@@ -167,7 +167,7 @@ struct GoodStateTests {
     #expect(!project.report().contains("changed:"))
   }
 
-  @Test(arguments: [("Gr8Walnut5521", true), ("aquamarine-dark", false)])
+  @Test(arguments: [("Gr8Walnut5521", true), ("dark", false)])
   func aChangedValueIsHiddenIfItLooksLikeAKey(value: String, isHidden: Bool) throws {
     try deploy("red", "Bl4Hazelnut907", exit: nil, log: Self.served)
     if isHidden { _ = project.report() }
