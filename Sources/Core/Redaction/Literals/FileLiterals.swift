@@ -56,17 +56,17 @@ struct FileLiterals {
 
   private static let minBytes = 3
 
-  /// `names` are further harmless words in lower case, and `opaque` ranges are hidden already.
+  /// `names` are further harmless words in lower case.
   init(
-    _ bytes: [UInt8], _ syntax: LiteralSyntax, _ lists: HarmlessWords, names: Set<String> = [],
-    opaque: [Range<Int>] = []
+    _ bytes: [UInt8], _ syntax: LiteralSyntax, _ lists: HarmlessWords, names: Set<String> = []
   ) {
     var text = bytes
-    for index in opaque.joined() { text[index] = MaskedText.filler }
     var known = KnownWords(lists: lists, names: names)
     let literals = Self.literals(in: &text, syntax, &known)
     let first = LiteralJudge(bytes: text, known: known)
     for key in literals where key.role == .key && !first.mayBeSecretKey(key) {
+      // `get` takes the name of a setting, but also a URL.
+      guard !text[key.range].contains("://".utf8) else { continue }
       known.names.formUnion(KnownWords.forms(of: text[key.range]))
     }
     let judge = LiteralJudge(bytes: text, known: known)

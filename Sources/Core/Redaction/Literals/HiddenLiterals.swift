@@ -1,4 +1,5 @@
 import Basics
+import Essentials
 
 /// The literals and values of a project that output for other people must not show.
 ///
@@ -68,17 +69,8 @@ package struct HiddenLiterals: Sendable {
   }
 
   /// Whether a value is a number, a path, a host or made of known words.
-  package func isHarmless(_ value: [UInt8]) -> Bool {
+  private func isHarmless(_ value: [UInt8]) -> Bool {
     KnownWords(lists: lists, names: names).isHarmless(value[...])
-  }
-
-  /// The parts of a file to hide whatever its errors say, apart from some that are hidden already.
-  package func unknownRanges(
-    in file: [UInt8], _ syntax: LiteralSyntax, besides hidden: [Range<Int>]
-  )
-    -> [Range<Int>]
-  {
-    FileLiterals(file, syntax, lists, names: names, opaque: hidden).parts.map(\.range)
   }
 
   /// The ranges to hide in a text; they may overlap.
@@ -90,7 +82,11 @@ package struct HiddenLiterals: Sendable {
     let value = Array(bytes[range])
     // A parser of JSON hands on a value without its escapes, and a logger adds some.
     let escaped = value.flatMap { byte in byte.isOne(of: "\"\\") ? [0x5c, byte] : [byte] }
-    for form in Set([value, escaped, SecretScanner.unescaped(value) ?? value]) {
+    let decoded =
+      value.contains(0x5c)
+      ? try? JSONDecoder().decode(String.self, from: Data([0x22] + value + [0x22])) : nil
+    let unescaped = [SecretScanner.unescaped(value), decoded.map { text in Array(text.utf8) }]
+    for form in Set([value, escaped] + unescaped.compactMap(\.self)) {
       index.add(form, in: LiteralIndex.Context.all(of: range, in: bytes)[0])
     }
   }

@@ -223,7 +223,9 @@ struct StatementReader {
       scope.function.map { function in
         function.takesNameAndValue && (function.readsSetting || text(at: index + 1) == ",")
       } ?? (scope.kind == .index && text(at: index + 1) == "]")
-    if isKey || isFirstArgument && isLookup {
+    // The colon of a condition, or of a choice between two values, makes no key.
+    let isOperand = isCompared || ["?", "in"].contains(text(at: index - 1))
+    if isKey && !isOperand || isFirstArgument && isLookup {
       literal.role = .key
     } else if tokens.indices.contains(index - 1), tokens[index - 1].kind == .name {
       // `import "name"`, `raise "message"`.

@@ -83,7 +83,7 @@ struct PersonalDataTests {
 
   @Test(arguments: [
     ("site", "listen marmot;\nroot /srv;\n"), ("orders.conf", "queue marmot,b\nqueue c,d\n"),
-    ("a.yaml", "email: marmot\n"), ("targets.json", #"[{"targets": ["marmot:9100"]}]"#),
+    ("a.yaml", "email: ann\nhost: marmot\n"), ("targets.json", #"[{"targets": ["marmot:9100"]}]"#),
     ("init.sql", "GRANT INSERT ON t TO marmot;\nCREATE USER a PASSWORD 'b';\n"),
   ])
   func `A bundle keeps mounted settings`(name: String, text: String) throws {
