@@ -83,7 +83,8 @@ struct DataPartsTests {
   @Test(arguments: [(#", "VolumeOptions": {"Subpath": "./api/"}"#, "api"), ("", "")])
   func onlyTheMountedFolderOfAVolumeIsAPart(options: String, subpath: String) throws {
     let json = """
-      [{"Id": "a", "HostConfig": {"Mounts": [{"Target": "/data/"\(options)}]},
+      [{"Id": "a", "State": {"Status": "running"},
+        "HostConfig": {"Mounts": [{"Target": "/data/"\(options)}]},
         "Mounts": [{"Type": "volume", "Name": "shared", "Destination": "/data", "RW": true}]}]
       """
     let application = try #require(try ContainerInspection.list(json: Array(json.utf8)).first)

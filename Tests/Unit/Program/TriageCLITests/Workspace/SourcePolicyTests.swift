@@ -46,7 +46,7 @@ struct SourcePolicyTests {
   @Test(arguments: [("local.*\nconf/\n", false), ("", true)])
   func aBundleHasIgnoredFilesOnlyIfTheyAreMountedAsSettings(rules: String, isQuoted: Bool) throws {
     try project.save(".gitignore", rules)
-    try project.save("api/local.yml", "pet: walrus\n")
+    try project.save("api/local.yml", "host: walrus\n")
     try project.add("api", exit: 1, log: Self.trace)
     let text = try bundle()
     #expect(["marmot", "walrus", "aisles 12"].map(text.contains) == [isQuoted, isQuoted, true])
@@ -73,7 +73,7 @@ struct SourcePolicyTests {
   }
 
   @Test func noSourceLeavesOutFramesMessagesScriptsAndChanges() throws {
-    try project.save("api/entrypoint.sh", "#!/bin/sh\nfeed walrus\n")
+    try project.save("api/entrypoint.sh", "#!/bin/sh\nfeed /srv/walrus\n")
     try project.save("api/till.js", "log('the till is jammed', otter)\n")
     project.remembers = true
     try project.add("api", log: "listening on :8000\nGET /cart 200")
