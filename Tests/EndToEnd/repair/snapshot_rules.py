@@ -103,7 +103,7 @@ def any_step() -> str:
         change = f"{CHANGE}; cd /more; {CHANGE}"
         inside(stack, FILL, "/more")
         saved = files()
-        stack.fix("pauses it", command=ASKED)
+        stack.fix(command=ASKED)
         inside(stack, change)
         steps = restore_with_mishap(stack, 10**6, ":")
         seeded = random.Random(int(os.environ.get("LOGTRIAGE_SEED", "1")))
