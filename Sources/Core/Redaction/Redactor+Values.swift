@@ -2,7 +2,7 @@
 extension Redactor {
   /// Remembers the secrets of the values, and the numbers that their placeholders have taken.
   package mutating func learn(_ values: KeyedValues) {
-    for bytes in values.all { notePlaceholders(in: bytes) }
+    for bytes in values.all { pseudonyms.notePlaceholders(in: bytes) }
     for match in values.matches(scan: recognizedMatches).joined() {
       remember(match.secret, match.kind)
     }

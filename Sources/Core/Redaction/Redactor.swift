@@ -15,20 +15,9 @@ package struct Redactor: Sendable {
   private static let maxNetworks = 256
   /// Whether the user names in home folders are hidden; set it before the first text.
   package var hidesUsers = true
-  /// Whether pseudonyms are numbered per kind.
-  private let isNumbered: Bool
   /// The kind of every secret that was recognised, whether it was hidden yet or not.
   private var kinds: [[UInt8]: SecretKind] = [:]
-  /// The secrets that were hidden and their pseudonyms, by `identity`.
-  private var pseudonyms: [[UInt8]: (secret: [UInt8], name: String)] = [:]
-  /// How many different secrets of each kind were hidden.
-  package private(set) var counts: [String: Int] = [:]
-  /// The highest number of each kind that was given, or that a learned text had.
-  private var lastNumbers: [SecretKind: Int] = [:]
-  /// Whether a learned text had been redacted before.
-  package private(set) var hasSeenPlaceholders = false
-  /// Names each new secret, for redactors that must agree; it gets the first number that is free here.
-  package var naming: (@Sendable (_ secret: [UInt8], SecretKind, _ number: Int) -> String)?
+  package var pseudonyms: Pseudonyms
   /// The secrets that files had earlier, and that a log may still hold.
   package var formerSecrets: HashedSecrets?
   /// The secrets that the scans of merged parts have found.
@@ -59,7 +48,7 @@ package struct Redactor: Sendable {
   ) {
     self.names = Set(names)
     self.hidesAddresses = hidesAddresses
-    self.isNumbered = isNumbered
+    pseudonyms = Pseudonyms(isNumbered: isNumbered)
   }
 
   /// Adds names that are not redacted.
@@ -85,16 +74,6 @@ package struct Redactor: Sendable {
     }
   }
 
-  /// The secret for each pseudonym, to reverse a redaction.
-  ///
-  /// Write it only to a file that its owner alone can read. Invalid UTF-8 is replaced by U+FFFD. An
-  /// encoded form maps back to what it encodes.
-  package var originals: [String: String] {
-    Dictionary(pseudonyms.values.map { ($0.name, String(decoding: $0.secret, as: UTF8.self)) }) {
-      $1
-    }
-  }
-
   /// The hashes of the secrets that are searched for in all texts; nil without any.
   package var partSecrets: PartSecrets? { PartSecrets(searched) }
 
@@ -104,7 +83,7 @@ package struct Redactor: Sendable {
   /// Remembers the secrets of a piece of a text, and the numbers that its placeholders have taken.
   package mutating func learn(_ bytes: [UInt8], within scalars: ScalarRanges? = nil) {
     guard let scalars else { return learn(scan(bytes)) }
-    notePlaceholders(in: bytes)
+    pseudonyms.notePlaceholders(in: bytes)
     if let code = scalars.code { sourceLines.add(code, of: bytes) }
     let found =
       scalars.code.map { code in Self.matches(of: code.secrets, in: bytes) }
@@ -113,7 +92,7 @@ package struct Redactor: Sendable {
   }
 
   package mutating func learn(_ text: ScannedText) {
-    notePlaceholders(in: text.bytes)
+    pseudonyms.notePlaceholders(in: text.bytes)
     sourceLines.addTraceback(text.bytes)
     let found = correctingSourceLines(Self.matches(of: text.spans, in: text.bytes), in: text.bytes)
     for match in found { remember(match.secret, match.kind) }
@@ -343,36 +322,7 @@ package struct Redactor: Sendable {
     remember(secret, kind)
     // An encoded form has the pseudonym of what it encodes.
     let plain = known.secret(of: Array(secret)) ?? Array(secret)
-    let (key, kind) = (Self.identity(of: plain), kinds[plain] ?? kind)
-    if let name = pseudonyms[key]?.name { return name }
-    let number = (lastNumbers[kind] ?? 0) + 1
-    if isNumbered { counts[kind.rawValue, default: 0] += 1 }
-    let name = naming?(key, kind, number) ?? "<\(kind.rawValue)\(isNumbered ? "-\(number)" : "")>"
-    pseudonyms[key] = (plain, name)
-    reserveNumbers(in: Array(name.utf8))
-    return name
-  }
-
-  mutating func notePlaceholders(in bytes: [UInt8]) {
-    if reserveNumbers(in: bytes) { hasSeenPlaceholders = true }
-  }
-
-  /// Keeps the numbers of a text's placeholders from new secrets; returns whether it has any.
-  @discardableResult
-  private mutating func reserveNumbers(in bytes: [UInt8]) -> Bool {
-    let all = Placeholder.all(in: bytes)
-    for each in all { lastNumbers[each.kind] = max(lastNumbers[each.kind] ?? 0, each.number) }
-    return !all.isEmpty
-  }
-
-  /// What the spellings of a secret in JSON, YAML, a compose file and a URL have in common.
-  private static func identity(of secret: [UInt8]) -> [UInt8] {
-    var result: [UInt8] = []
-    for byte in (SecretScanner.unescaped(secret) ?? secret).percentDecoded
-    where !byte.isBackslash && !(byte.isOne(of: "$'") && byte == result.last) {
-      result.append(byte)
-    }
-    return result
+    return pseudonyms.name(of: plain, kinds[plain] ?? kind)
   }
 
   mutating func remember(_ secret: ArraySlice<UInt8>, _ kind: SecretKind) {

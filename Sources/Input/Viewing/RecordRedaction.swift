@@ -95,10 +95,10 @@ package struct RecordRedaction {
     text = redacted
     hiddenCount += 1
     guard hiddenCount > Self.maxHiddenRecords,
-      redactor.counts.values.reduce(0, +) > Self.maxHiddenRecords / 10
+      redactor.pseudonyms.counts.values.reduce(0, +) > Self.maxHiddenRecords / 10
     else { return }
     // The numbers of what is forgotten must not be given again.
-    settled.naming = { _, kind, _ in "<\(kind.rawValue)>" }
+    settled.pseudonyms.naming = { _, kind, _ in "<\(kind.rawValue)>" }
     (redactor, hiddenCount) = (settled, 0)
     redactor.learn(logged: logged.all)
   }

@@ -58,7 +58,7 @@ package struct OutputRedaction {
   package mutating func redacted(_ run: ComparedRun) -> ComparedRun {
     var run = run
     run.report = redacted(run.report)
-    run.hasOwnNumbering = redactor.hasSeenPlaceholders
+    run.hasOwnNumbering = redactor.pseudonyms.hasSeenPlaceholders
     guard isOn else { return run }
     for (name, text) in run.files.sorted(by: <) {
       run.files[name] = String(
@@ -97,7 +97,7 @@ package struct OutputRedaction {
       return "--redaction-map: nothing is hidden with --no-redact, so no map is written"
     }
     do {
-      try RedactionMap.write(redactor.originals, to: mapFile)
+      try RedactionMap.write(redactor.pseudonyms.originals, to: mapFile)
       return nil
     } catch {
       return "--redaction-map \(mapFile): \(error.reason)"

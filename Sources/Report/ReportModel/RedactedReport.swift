@@ -23,7 +23,7 @@ extension TriageReport {
     _ = redaction.redact(self)
     var report = redaction.redact(self)
     redactor = redaction.redactor
-    report.redacted = redactor.counts
+    report.redacted = redactor.pseudonyms.counts
     report.isRedacted = true
     return report
   }

@@ -49,7 +49,7 @@ extension WatchSession {
       container.environment.joined(separator: "\n")
     }
     let files = (evidence.project?.files ?? []).compactMap(evidence.readFile)
-    reading.learnOtherSecrets = { [earlier = redactor?.originals ?? [:]] redactor in
+    reading.learnOtherSecrets = { [earlier = redactor?.pseudonyms.originals ?? [:]] redactor in
       for text in variables { redactor.learn(text) }
       for bytes in files { redactor.learn(bytes) }
       for secret in earlier.values { redactor.learn(secret: secret) }

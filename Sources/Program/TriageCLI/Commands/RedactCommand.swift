@@ -58,13 +58,13 @@ enum RedactCommand: Command {
     } catch let error as LogStreamError {
       throw PlainError("\(path): cannot be read: \(error.reason)")
     }
-    let counts = redactor.counts.sorted { $0.key < $1.key }.map { "\($0.value) \($0.key)" }
+    let counts = redactor.pseudonyms.counts.sorted { $0.key < $1.key }.map { "\($0.value) \($0.key)" }
     notes.append("hidden: \(counts.isEmpty ? "nothing" : counts.joined(separator: ", "))")
     let text = String(decoding: held, as: UTF8.self)
     let errors = notes.map { "note: \($0)\n" }.joined()
     guard let map = words["--redaction-map"] else { return (text, errors, 0) }
     do {
-      try RedactionMap.write(redactor.originals, to: map)
+      try RedactionMap.write(redactor.pseudonyms.originals, to: map)
       return (text, errors, 0)
     } catch {
       return (

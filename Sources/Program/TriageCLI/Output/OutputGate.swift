@@ -31,7 +31,7 @@ enum OutputGate {
       words.has("--no-redact") ? nil : redactor(words, outcome.output + outcome.errors, files)
     outcome.output = shown(outcome.output, &redactor)
     outcome.errors = shown(outcome.errors, &redactor)
-    outcome.errors += legend(redactor?.originals ?? [:], files)
+    outcome.errors += legend(redactor?.pseudonyms.originals ?? [:], files)
     return outcome
   }
 

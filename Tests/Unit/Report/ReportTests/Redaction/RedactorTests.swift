@@ -144,7 +144,7 @@ struct RedactorTests {
   func ordinaryTextIsNotHarmed(text: String) {
     var redactor = Redactor()
     #expect(redactor.redact(text) == text)
-    #expect(redactor.counts.isEmpty)
+    #expect(redactor.pseudonyms.counts.isEmpty)
   }
 
   /// Each word of a name that marks a secret, alone and among others.
@@ -204,7 +204,7 @@ struct RedactorTests {
     #expect(text == "A_PASSWORD=<password-1>\nB_PASSWORD=<password-2>\nC_PASSWORD=<password-1>")
     #expect(redactor.redact("login with Tr0ub4dor&3 failed") == "login with <password-1> failed")
     #expect(redactor.redact("x=Tr0ub4dor%263") == "x=<password-1>")
-    #expect(redactor.counts == ["password": 2])
+    #expect(redactor.pseudonyms.counts == ["password": 2])
   }
 
   @Test(arguments: ["", "a", "ab", "user:"])
@@ -219,10 +219,10 @@ struct RedactorTests {
   @Test func whatWasOnlyLearntIsHiddenButNotCountedUntilItStandsInAText() {
     var redactor = Redactor()
     redactor.learn("DB_PASSWORD=Tr0ub4dor&3\nAPI_TOKEN=never-seen-2")
-    #expect(redactor.counts.isEmpty)
+    #expect(redactor.pseudonyms.counts.isEmpty)
     #expect(redactor.redact("nothing") == "nothing")
     #expect(redactor.redact("bare Tr0ub4dor&3") == "bare <password-1>")
-    #expect(redactor.counts == ["password": 1])
+    #expect(redactor.pseudonyms.counts == ["password": 1])
   }
 
   @Test func aPasswordThatIsAlsoANameIsHiddenOnlyAsAPassword() {
