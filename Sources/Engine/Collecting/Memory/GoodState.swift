@@ -39,6 +39,8 @@ struct ProjectMemory: Codable, Equatable, Sendable {
   private static let lastingSeconds = 86_400.0
 
   var schema: String = Self.schema
+  /// Nil where version 0.3.0 wrote the texts, which then have e-mail addresses and the like.
+  var coversPersonalData: Bool? = true
   /// That of the key of its hashes.
   var fingerprint: UInt64?
   var project: String

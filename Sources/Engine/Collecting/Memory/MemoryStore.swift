@@ -19,8 +19,8 @@ package struct MemoryStore: Sendable {
   private static let maxBytes = 16 << 20
   /// The age in seconds at which a draft is taken for that of a killed run.
   private static let draftSeconds = 60.0
-  /// How a file of the present schema begins, since its keys are sorted.
-  private static let start = Array(#"{"fingerprint":"#.utf8)
+  /// How a file that needs no conversion begins, since its keys are sorted.
+  private static let start = Array(#"{"coversPersonalData":"#.utf8)
 
   package let folder: String
   let keyFile: KeyFile
@@ -48,18 +48,18 @@ package struct MemoryStore: Sendable {
     return "\(folder)/\(String(hash, radix: 16)).json"
   }
 
-  /// Reads a file; one with plain secrets is converted.
+  /// Reads a file; one with plain secrets or personal data is converted.
   func read(_ path: String) -> Reading {
     struct Head: Decodable { var schema: String }
     guard FileSystem.kind(of: path) == .file else { return .missing }
     let data = Data((try? DescriptorSource(path: path).bytes(limit: Self.maxBytes)) ?? [])
     let memory = try? JSONDecoder().decode(ProjectMemory.self, from: data)
     let schema = memory?.schema ?? (try? JSONDecoder().decode(Head.self, from: data))?.schema ?? ""
-    if schema == ProjectMemory.schema { return memory.map(Reading.memory) ?? .damaged }
-    if ProjectMemory.plainSchemas.contains(schema) {
-      return memory.map { plain in .memory(plain.converted(with: keyFile.key())) } ?? .damaged
+    guard schema == ProjectMemory.schema || ProjectMemory.plainSchemas.contains(schema) else {
+      return schema.hasPrefix(ProjectMemory.schemaPrefix) ? .laterVersion : .damaged
     }
-    return schema.hasPrefix(ProjectMemory.schemaPrefix) ? .laterVersion : .damaged
+    guard let memory else { return .damaged }
+    return .memory(memory.coversPersonalData == true ? memory : memory.converted(with: keyFile.key()))
   }
 
   /// Returns whether the file was written; of two runs at once, the later one stays.
@@ -104,7 +104,7 @@ package struct MemoryStore: Sendable {
     }
   }
 
-  /// Replaces a file of a plain schema, and empties a damaged one, which may have secrets too.
+  /// Converts a file of an earlier release, and empties a damaged one, which may have secrets too.
   private func rewrite(_ path: String, age: Double) {
     switch read(path) {
     case .memory(let memory): guard write(memory, to: path) else { return }

@@ -7,24 +7,33 @@ extension ProjectMemory {
   /// The schemas whose texts have their secrets, and whose hashes have no key.
   static let plainSchemas: [String] = ["1", "2"].map { version in schemaPrefix + version }
 
-  /// The same states in the present schema, given those of a plain one.
+  /// The same states with all that is sealed today, given those of an earlier release.
   func converted(with key: HashKey) -> ProjectMemory {
-    var memory = self
-    memory.schema = Self.schema
-    memory.fingerprint = key.fingerprint
+    let keyed = Self.plainSchemas.contains(schema) ? withKeyedNames(key) : self
+    var memory = keyed
+    memory.coversPersonalData = true
     memory.texts = [:]
     let folder = ProjectFolder(folder)
-    for state in services.sorted(by: { $0.key < $1.key }).flatMap(\.value) {
-      let new = state.files.filter { _, name in memory.texts[key.name(ofPlain: name)] == nil }
+    for state in keyed.services.sorted(by: { $0.key < $1.key }).flatMap(\.value) {
+      let new = state.files.filter { _, name in memory.texts[name] == nil }
       guard !new.isEmpty else { continue }
-      let files = state.files.compactMapValues { name in texts[name] }
+      let files = state.files.compactMapValues { name in keyed.texts[name] }
       let project = Self.project(of: files)
       let secrets = ProjectSecrets(in: files, of: project, folder.sources(of: project))
       for (path, name) in new {
-        guard let text = files[path] else { continue }
-        memory.texts[key.name(ofPlain: name)] = secrets.sealed(text, of: path, key: key).text
+        memory.texts[name] = files[path].map { text in secrets.sealed(text, of: path, key: key).text
+        }
       }
     }
+    return memory
+  }
+
+  /// The states of a plain schema with the hashes of the present one.
+  private func withKeyedNames(_ key: HashKey) -> ProjectMemory {
+    var memory = self
+    memory.schema = Self.schema
+    memory.fingerprint = key.fingerprint
+    memory.texts = Dictionary(texts.map { name, text in (key.name(ofPlain: name), text) }) { $1 }
     memory.services = services.mapValues { states in
       states.map { plain in
         var state = plain

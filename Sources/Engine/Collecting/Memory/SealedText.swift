@@ -40,10 +40,14 @@ struct SealedText {
     }
   }
 
-  /// Seals some ranges of a text, which may overlap; blanks at the ends of their lines stay.
+  /// Seals some ranges of a text, which may overlap; earlier seals and blanks at the ends stay.
   init(sealing ranges: [Range<Int>], of bytes: [UInt8], key: HashKey) {
-    let lines = Self.joined(ranges).flatMap { range in bytes[range].split(separator: Self.lineFeed)
+    var open = RangeSet<Int>()
+    for range in ranges { open.insert(contentsOf: range) }
+    for seal in SealedText(String(decoding: bytes, as: UTF8.self)).seals {
+      open.remove(contentsOf: seal.range)
     }
+    let lines = open.ranges.flatMap { range in bytes[range].split(separator: Self.lineFeed) }
     let secrets = lines.map { line in line.trimming(while: \.isSpace) }
     let replacements = secrets.filter { secret in !secret.isEmpty }.map { secret in
       let digits =
@@ -116,19 +120,6 @@ struct SealedText {
       }
     }
     return found
-  }
-
-  /// The ranges in order; those that touch become one.
-  private static func joined(_ ranges: [Range<Int>]) -> [Range<Int>] {
-    var result: [Range<Int>] = []
-    for range in ranges.sorted(by: { left, right in left.lowerBound < right.lowerBound }) {
-      if let last = result.last, range.lowerBound <= last.upperBound {
-        result[result.count - 1] = last.lowerBound..<max(last.upperBound, range.upperBound)
-      } else {
-        result.append(range)
-      }
-    }
-    return result
   }
 
   private static func text(_ bytes: [UInt8], replacing parts: [(Range<Int>, [UInt8])]) -> String {

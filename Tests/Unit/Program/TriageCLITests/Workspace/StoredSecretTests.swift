@@ -87,7 +87,7 @@ struct StoredSecretTests {
     var plain = try #require(memory())
     let names = Self.files.mapValues { text in String(FNV.hash(text.utf8), radix: 16) }
     plain.schema = ProjectMemory.schemaPrefix + "\(version)"
-    plain.fingerprint = nil
+    (plain.fingerprint, plain.coversPersonalData) = (nil, nil)
     plain.services["api"]?[0].files = names
     plain.texts = Dictionary(Self.files.map { name, text in (names[name] ?? "", text) }) { $1 }
     try JSONEncoder().encode(plain).write(to: URL(filePath: path))
@@ -179,6 +179,19 @@ struct StoredSecretTests {
     #expect(after.files.keys.sorted() == before.files.keys.sorted())
     (after.files, after.identity) = (before.files, before.identity)
     #expect(after == before)
+  }
+
+  /// Version 0.3.0 sealed the secrets, but neither addresses nor phone numbers.
+  @Test func anyCommandSealsThePersonalDataOfAnEarlierStateAndNothingElse() throws {
+    let present = try #require(memory())
+    var earlier = present
+    let name = try #require(present.services["api"]?.first?.files["conf/shop.json"])
+    (earlier.coversPersonalData, earlier.texts[name]) = (nil, Self.files["conf/shop.json"])
+    try JSONEncoder().encode(earlier).write(to: URL(filePath: path))
+    #expect(try storedSecrets() == ["inMailbox", "7700-900106"])
+    runAnyCommand()
+    #expect(try storedSecrets() == [])
+    #expect(memory() == present)
   }
 
   @Test func aConvertedStateStillExplainsAnEdit() throws {
