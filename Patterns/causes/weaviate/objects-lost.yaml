@@ -43,8 +43,8 @@ remedy:
     - do: Save the data of each node as it is now
       command: '{cluster:save} --yes'
     - do: >-
-        Restore the affected collections from a backup that is older than the loss. Without one,
-        import their objects again
+        Import the missing objects again, or restore their collections from a backup that is older
+        than the loss. After a restore, only the saved data has what was written since that backup
     - do: Verify that the nodes form one cluster with matching, readable replicas
       command: '{cluster:verify}'
       otherwise: []

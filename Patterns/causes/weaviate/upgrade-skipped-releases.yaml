@@ -23,8 +23,8 @@ remedy:
     - do: Save the data of each node before anything starts again
       command: '{cluster:save} --yes'
     - do: >-
-        Go back to the release that wrote the data. Use the data from before the upgrade (your
-        backup, or the files you just saved), and check that the objects are there
+        Go back to the release that wrote the data, on a new volume. Fill it from your backup from
+        before the upgrade, or from the files you just saved, and check that the objects are there
     - do: Then upgrade one minor release at a time, always to its latest patch release. Check after each start
       command: '{cluster:verify}'
 source: "weaviate/weaviate cluster/store.go @v1.25.0; langgenius/dify #27291"

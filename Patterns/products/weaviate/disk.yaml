@@ -11,7 +11,7 @@ rules:
     proves-not: Which files are damaged.
     also:
       - weaviate/storage/flush-failed
-    check: Look for errors of the disk in the host's `dmesg`, and copy the data to another disk while it can be read.
+    check: Look for errors of the disk in the host's `dmesg`. Stop the node, and copy the data to another disk while it can be read.
     source: Linux, in errors of Weaviate
     examples:
       match:

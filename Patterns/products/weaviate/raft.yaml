@@ -422,8 +422,8 @@ rules:
     proves: A collection or shard failed to load, and the node does not become ready.
     proves-not: 'Which one: see the error.'
     check: >-
-      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
-      before you change any file in it.
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Stop the node and
+      copy its data folder before you change any file in it.
     source: weaviate/weaviate cluster/store.go @v1.27.0
     examples:
       match:

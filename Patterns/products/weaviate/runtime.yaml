@@ -35,7 +35,7 @@ rules:
     services: [weaviate]
     proves: The Go runtime ended the process.
     proves-not: 'Whose fault it is: bugs, damaged files, disk errors and memory limits look alike.'
-    check: Read the first lines of the panic. Copy the data folder before you try a newer patch version.
+    check: Read the first lines of the panic. Stop the node and copy its data folder before you try a newer patch version.
     source: Go runtime
     examples:
       match:

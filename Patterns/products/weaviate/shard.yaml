@@ -98,8 +98,8 @@ rules:
     also:
       - weaviate/runtime/panic
     check: >-
-      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
-      before you change any file in it.
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Stop the node and
+      copy its data folder before you change any file in it.
     source: weaviate/weaviate adapters/repos/db/shard_init.go @v1.32.5
     examples:
       match:
@@ -135,8 +135,8 @@ rules:
     proves: At least one shard of this node stays closed.
     proves-not: Which one, beyond the text.
     check: >-
-      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
-      before you change any file in it.
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Stop the node and
+      copy its data folder before you change any file in it.
     source: weaviate/weaviate adapters/repos/db/migrator.go @v1.32.5
     examples:
       match:
@@ -455,8 +455,8 @@ rules:
       - weaviate/storage/segment-corrupt
       - weaviate/storage/segment-of-shard
     check: >-
-      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
-      before you change any file in it.
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Stop the node and
+      copy its data folder before you change any file in it.
     source: weaviate/weaviate cluster/schema @v1.39.0; recording segment-corrupt@1.39.0
     examples:
       match:

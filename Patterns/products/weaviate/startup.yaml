@@ -353,8 +353,8 @@ rules:
     proves: The process exited while it opened its data.
     proves-not: 'Why: see the error.'
     check: >-
-      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
-      before you change any file in it.
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Stop the node and
+      copy its data folder before you change any file in it.
     source: weaviate/weaviate adapters/handlers/rest/configure_api.go
     examples:
       match:
@@ -973,8 +973,8 @@ rules:
     also:
       - weaviate/startup/schema-repo-locked
     check: >-
-      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
-      before you change any file in it.
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Stop the node and
+      copy its data folder before you change any file in it.
     source: weaviate/weaviate adapters/handlers/rest/configure_api.go @v1.30.0
     examples:
       match:

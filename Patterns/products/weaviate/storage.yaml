@@ -11,8 +11,8 @@ rules:
     also:
       - weaviate/shard/load-failed
     check: >-
-      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Copy the data folder
-      before you change any file in it.
+      Read the reason at the end of the line, such as a denied permission, a full disk or a lock. Stop the node and
+      copy its data folder before you change any file in it.
     source: weaviate/weaviate adapters/repos/db/lsmkv/store.go @v1.32.5
     examples:
       match:

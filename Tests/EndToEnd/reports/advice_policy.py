@@ -294,7 +294,7 @@ def faults(mapping: dict[str, Any]) -> Iterator[str]:
     checks = {
         "keep the data, and try less, before it restores a backup": is_rule and gives_up_data(advice),
         "copy the whole data folder, or the -wal file too": copies_part_of_database(advice),
-        "stop the container before it copies the data": copies_data_in_use(mapping.get("fix") or ""),
+        "stop the container before it copies the data": is_rule and copies_data_in_use(advice),
         "compare the rescued data with a backup": loses_silently(advice),
         "say what becomes of the present data": is_rule and hides_data(advice),
         "keep the former key or id where there is data": replaces_key(advice),
