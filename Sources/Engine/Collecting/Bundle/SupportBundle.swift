@@ -371,7 +371,8 @@ package struct SupportBundle {
   private func manifest() -> [UInt8] {
     Self.json(
       Manifest(
-        redacted: isRedacted ? redactor.pseudonyms.counts : nil, containers: inspections.map(\.name).sorted(),
+        redacted: isRedacted ? redactor.pseudonyms.counts : nil,
+        containers: inspections.map(\.name).sorted(),
         files: members.map { member in
           Manifest.File(
             name: member.name, bytes: member.bytes.count, problem: member.problem,

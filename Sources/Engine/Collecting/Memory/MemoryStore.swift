@@ -59,7 +59,8 @@ package struct MemoryStore: Sendable {
       return schema.hasPrefix(ProjectMemory.schemaPrefix) ? .laterVersion : .damaged
     }
     guard let memory else { return .damaged }
-    return .memory(memory.coversPersonalData == true ? memory : memory.converted(with: keyFile.key()))
+    return .memory(
+      memory.coversPersonalData == true ? memory : memory.converted(with: keyFile.key()))
   }
 
   /// Returns whether the file was written; of two runs at once, the later one stays.

@@ -58,7 +58,9 @@ enum RedactCommand: Command {
     } catch let error as LogStreamError {
       throw PlainError("\(path): cannot be read: \(error.reason)")
     }
-    let counts = redactor.pseudonyms.counts.sorted { $0.key < $1.key }.map { "\($0.value) \($0.key)" }
+    let counts = redactor.pseudonyms.counts.sorted { $0.key < $1.key }.map {
+      "\($0.value) \($0.key)"
+    }
     notes.append("hidden: \(counts.isEmpty ? "nothing" : counts.joined(separator: ", "))")
     let text = String(decoding: held, as: UTF8.self)
     let errors = notes.map { "note: \($0)\n" }.joined()

@@ -103,7 +103,8 @@ struct ToolTarget {
       bundle.outcome.report.noteFolder()
       var redactor = Redactor(keeping: bundle.outcome.report.meaningfulNames, hidesAddresses: true)
       if let salt = terminal.environment[PlaceholderTable.saltVariable] {
-        redactor.pseudonyms.naming = PlaceholderTable(folder: call.folder.folderPrefix, salt: salt).name
+        redactor.pseudonyms.naming =
+          PlaceholderTable(folder: call.folder.folderPrefix, salt: salt).name
       }
       bundle.learnForReport(into: &redactor)
       let report = bundle.outcome.report.redacted(by: &redactor)
