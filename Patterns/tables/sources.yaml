@@ -161,11 +161,11 @@
 - name: message-calls
   words: [print, println, printf, puts, echo, log, debug, info, warn, warning, error, errorf, exception, fatal, fatalf,
     critical, panic, raise, throw, abort, die, fail, flash, alert, writeline]
-# Words of functions, and commands, that log in.
+# Words of functions, and commands, that log in or take a key.
 - name: login-calls
   words: [login, logon, signin, connect, pconnect, connection, auth, authenticate, authentication, authorize,
     credential, credentials, dial, simplebinds, simplebind, ldapbind, createpool, createtransport, createclient, pdo,
-    mysqli, sequelize, chpasswd]
+    mysqli, sequelize, chpasswd, ftp, sftp, smtp, imap, pop3, ldap, encrypt, decrypt]
 # In a sentence with one of these, only known words are shown.
 - name: secret-cues
   words: [password, passwords, passwd, passphrase, passcode, passwort, pass, pw, pwd, secret, secrets, key, keys, token,

@@ -29,7 +29,7 @@ struct LiteralJudge {
     if isName(value, literal) || known.isHarmless(value) {
       return SecretValues.keys(in: value).map(\.range)
     }
-    if isSQL(value) { return unknownParts(ofQuotesIn: value, quotes: "'") }
+    if isSQL(value) { return unknownParts(ofSQL: value) }
     let lines = value.split(separator: 0x0a)
     if lines.count > 1 { return lines.flatMap(unknownParts(ofComment:)) }
     if isSentence(value, isMessage: literal.role == .message) {
@@ -88,6 +88,11 @@ struct LiteralJudge {
     let path = rest[account.endIndex...].drop { byte in !byte.isOne(of: "/?;#") }
     let query = path.drop { byte in !byte.isOne(of: "?;#") }
     var parts = SecretValues.keys(in: path).map(\.range)
+    // The path of a web hook is its credential.
+    if value[..<query.startIndex].contains("hook".utf8) {
+      parts += path[..<query.startIndex].split(separator: UInt8(ascii: "/"))
+        .filter { segment in !known.isHarmless(segment) }.map(\.indices)
+    }
     if let colon = account.firstIndex(of: UInt8(ascii: ":")) {
       parts.append(account[(colon + 1)...].indices)
     } else if isLogin || !known.isHarmless(account) {
@@ -107,6 +112,15 @@ struct LiteralJudge {
     let words = KnownWords.words(of: value).lazy.map(\.lowercased)
     return Self.statements.contains(words.first ?? "") && value.contains(where: \.isSpace)
       && words.dropFirst().contains(where: Self.clauses.contains)
+  }
+
+  /// Values have quotes, except for Oracle's password after `IDENTIFIED BY`.
+  private func unknownParts(ofSQL statement: ArraySlice<UInt8>) -> [Range<Int>] {
+    let words = statement.split { byte in byte.isSpace || byte.isOne(of: ";") }
+    let passwords = zip(words, words.dropFirst(2)).filter { first, third in
+      first.lowercased == "identified" && third.first?.isLetter == true
+    }
+    return unknownParts(ofQuotesIn: statement, quotes: "'") + passwords.map(\.1.indices)
   }
 
   /// Judges what stands between quotes in a longer text; an apostrophe opens no quote.

@@ -24,7 +24,8 @@ struct CalledFunction {
   /// The role of its strings, if it logs in or writes a message.
   func roleOfArguments(_ lists: HarmlessWords) -> Literal.Role? {
     if words.suffix(1).contains(where: lists.messaging.contains) { return .message }
-    return (words + [words.joined()]).contains(where: lists.login.contains) ? .login : nil
+    let made = Self.constructors.contains(words.joined()) ? owner : []
+    return (words + [words.joined()] + made).contains(where: lists.login.contains) ? .login : nil
   }
 
   /// Whether its result is its argument in another form: `Buffer.from`, `GetBytes`, `orElse`.
@@ -52,6 +53,8 @@ struct CalledFunction {
     "get", "getenv", "env", "fetch", "config", "define", "set", "setdefault", "setenv", "putenv",
     "put", "add", "header", "getattr", "setattr",
   ]
+  /// They take the same arguments as their type: `SMTP.start`, `Connection.new`.
+  private static let constructors: Set<String> = ["new", "start", "open"]
   private static let conversions: Set<String> = [
     "str", "byte", "bytes", "from", "encode", "b64encode", "b64decode", "btoa", "atob", "or",
     "else", "default", "some", "of",

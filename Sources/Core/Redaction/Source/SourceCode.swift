@@ -89,6 +89,9 @@ extension SourceCode {
   private static func cannotBeCode(_ span: SecretSpan, in bytes: [UInt8]) -> Bool {
     let value = bytes[span.range]
     if value.starts(with: "-----BEGIN".utf8) { return true }
+    if [.personal, .oneTimeCode, .card].contains(span.kind), value.allSatisfy(\.isDigit) {
+      return true
+    }
     guard !value.contains(where: { byte in byte.isQuote || byte.isOne(of: "([{<$ ") }) else {
       return false
     }

@@ -24,9 +24,13 @@ struct StatementReader {
     var outerUse: SecretUse?
     /// The role that the calls around the brackets give to a string.
     var role = Literal.Role.value
+    /// Whether the statement is a call without parentheses that logs in, as in Ruby.
+    var isInBareLogin = false
     var position = 0
     var firstString: ArraySlice<UInt8>?
     var element = Element()
+
+    var presentRole: Literal.Role { isInBareLogin ? .login : role }
   }
 
   private let bytes: [UInt8]
@@ -74,13 +78,25 @@ struct StatementReader {
   }
 
   private mutating func read(at index: Int) {
+    if beginsArgumentsOfLogin(at: index) { scope.isInBareLogin = true }
     switch tokens[index].kind {
     case .string: readString(at: index)
     case .number: readNumber(tokens[index])
     case .name, .symbol: readWord(at: index)
     case .lineEnd, .comment:
-      if scope.kind == .block, !continuesStatement(at: index) { scope.element = Element() }
+      guard !continuesStatement(at: index) else { return }
+      if scope.kind == .block { scope.element = Element() }
+      if text(at: index - 1) != "," { scope.isInBareLogin = false }
     }
+  }
+
+  /// Before a variable only a method counts, since `auth from` may be a part of an import.
+  private func beginsArgumentsOfLogin(at index: Int) -> Bool {
+    let (path, kind) = (scope.element.path, tokens[index].kind)
+    guard let lists, index > 0, tokens[index - 1].kind == .name,
+      kind == .string || kind == .name && path.count > 1
+    else { return false }
+    return CalledFunction(path: path).roleOfArguments(lists) == .login
   }
 
   private func continuesStatement(at lineEnd: Int) -> Bool {
@@ -149,7 +165,7 @@ struct StatementReader {
     // The body of a callback is no argument of the call that takes it.
     let isBody = bracket == "{" && [")", "=>"].contains(previous)
     let own = lists.flatMap { lists in inner.function?.roleOfArguments(lists) }
-    inner.role = isBody ? .value : scope.role == .login ? .login : own ?? scope.role
+    inner.role = isBody ? .value : scope.presentRole == .login ? .login : own ?? scope.role
     outerScopes.append(scope)
     scope = inner
   }
@@ -216,7 +232,7 @@ struct StatementReader {
 
   private func literal(at index: Int, isKey: Bool, isCompared: Bool) -> Literal {
     let (element, outer) = (scope.element, scope.outerTarget ?? [])
-    var literal = Literal(range: tokens[index].range, role: scope.role, section: outer)
+    var literal = Literal(range: tokens[index].range, role: scope.presentRole, section: outer)
     let isFirstArgument = scope.position == 0 && element.target == nil
     // `cache.set("name", value)` has a second argument, and `builder.add("value")` has none.
     let isLookup =

@@ -1,4 +1,5 @@
 import Analysis
+import Intake
 import Redaction
 import Testing
 
@@ -41,7 +42,8 @@ struct HarmlessLiteralTests {
     ("a.yaml", "ship: a(violet, lantern"), ("a.yaml", "ships:\n  - violet lantern"),
     ("a.json", #"{"ship":"violet"}"#), ("a.ini", "[crew]\nship = violet lantern"),
     ("a.xml", "<ship>violet lantern</ship>"), ("a.xml", #"<add name="a" value="violet"/>"#),
-    ("phrase", "violet lantern\n"),
+    ("phrase", "violet lantern\n"), ("a.py", #"post("https://hooks.example.org/in/violet/")"#),
+    ("a.java", #"run("CREATE USER ann IDENTIFIED BY violet");"#),
   ]
 
   @Test(arguments: unknown)
@@ -62,6 +64,7 @@ struct HarmlessLiteralTests {
     ("a.py", #"send(kind="violet", headers={"Content-Type": "application/json"})"#),
     ("a.py", #"tariff = getattr(self, name) or "tariff""#), ("a.py", #"connect(host="localhost")"#),
     ("a.js", "import lamp from 'violet-lantern'\nconst x = require('lantern')"),
+    ("a.js", "import auth from './auth'"), ("a.py", #"get("https://example.org/in/violet/")"#),
     ("a.js", "connect(url, () => { console.log('The lantern is lit') })"),
     (
       "Dockerfile",
@@ -89,6 +92,25 @@ struct HarmlessLiteralTests {
   func anArgumentOfALoginIsNeverHarmless(value: String) {
     #expect(shared(#"mail.connect(name, "\#(value)")"#, of: "a.py").contains(value) == false)
     #expect(shared(#"mail.prepare(name, "\#(value)")"#, of: "a.py").contains(value))
+  }
+
+  @Test(arguments: [
+    ("mail.login 'ann', VALUE", true), ("mail.login name,\n  VALUE", true),
+    ("Net::SMTP.start('mail', 25, VALUE)", true), ("FTP(host, name, VALUE)", true),
+    ("mail.prepare 'ann', VALUE", false), ("mail.login name\nnote = VALUE", false),
+    ("smtp.deliver(name, VALUE)", false),
+  ])
+  func aLoginIsKnownInEachFormOfCall(code: String, isLogin: Bool) {
+    let shown = shared(code.replacing("VALUE", with: "'the sun is up'"), of: "a.rb")
+    #expect(shown.contains("the sun is up") != isLogin, "\(shown)")
+  }
+
+  @Test(arguments: [("otp", true), ("ssn", true), ("limit", false), ("otp_seconds", false)])
+  func aNumberInCodeIsHiddenUnderALabel(name: String, isHidden: Bool) {
+    let code = Array("\(name) = 271828\n".utf8)
+    var redactor = Redactor()
+    let shown = String(decoding: redactor.redact(file: "a.py", code), as: UTF8.self)
+    #expect(shown.contains("271828") != isHidden)
   }
 
   @Test(arguments: [
