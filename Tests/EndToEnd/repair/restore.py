@@ -294,7 +294,7 @@ def redis_without_shell() -> Server:
     image = f"logtriage-kept:logtriage{os.getpid()}-shell-bare"
     lines = f"FROM {BASE}\nRUN rm /bin/sh\nENV REDIS_DOWNLOAD_SHA=1\nWORKDIR /data"
     assert not shell(f"DOCKER_BUILDKIT=0 docker build -q -t {image} -", input=lines).returncode
-    return Server(f'image: "{image}", command: redis-server --appendonly yes, volumes: ["data:/data"]', "redis-cli -e", "ping")
+    return Server(f'image: "{image}", command: redis-server --appendonly yes --protected-mode no, volumes: ["data:/data"]', "redis-cli -e", "ping")
 
 
 def clients() -> None:

@@ -216,6 +216,22 @@ def other_mounts() -> None:
         assert "no longer mounts" in stack.restore(status=1)
 
 
+def inner_disk() -> None:
+    """A restore does not empty a disk that the host has mounted inside the folder since."""
+    with with_files("disk", "./disk:/data") as stack:
+        stack.fix(command=ASKED)
+        inner = stack.project.folder / "disk/a/b"
+        if shell(f"mount -t tmpfs none {inner}", stderr=subprocess.STDOUT).returncode:
+            raise Skip("only root can mount a disk")
+        try:
+            (inner / "own").write_text("only here")
+            refuses_restore(stack, "another disk is mounted in it")
+            assert (inner / "own").read_text() == "only here"
+        finally:
+            stack.project.run("docker compose down -t 0")
+            shell(f"umount {inner}")
+
+
 def void_copy() -> None:
     """A copy during which a writer ran is no snapshot, and holes count as data."""
     with with_files("void") as stack:
@@ -265,5 +281,5 @@ def outside_stores() -> None:
 
 if __name__ == "__main__":
     require_images()
-    CASES = [any_step, released, whole, waived, state_folder, other_mounts, void_copy, open_transaction, outside_stores]
+    CASES = [any_step, released, whole, waived, state_folder, other_mounts, inner_disk, void_copy, open_transaction, outside_stores]
     sys.exit(run_cases({case.__name__: case for case in CASES}, sys.argv[2:], at_once=2))
