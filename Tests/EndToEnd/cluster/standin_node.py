@@ -358,7 +358,7 @@ def respond(method, path, query, body, authorization):
         case "GET", ["replication", "sharding-state"] if HAS_RBAC: raise Refusal(403, f"rbac: invalid domain: {query['collection']}")
         case "GET", [".well-known", "ready"] if VOTERS and len(set(VOTERS) & set(states())) * 2 <= len(VOTERS): raise Refusal(503, "no leader")
         case "GET", [".well-known", "ready"]: return {}
-        case "GET", ["meta"]: return {"version": "1.32.5", "modules": {}}
+        case "GET", ["meta"]: return {"version": ENV.get("LAB_VERSION", "1.32.5"), "modules": {}}
         case "GET", ["cluster", "statistics"]:
             found = states()
             def voters(leader): return [{"id": node, "address": own.get("addresses", {}).get(node, ""), "suffrage": 0} for node, own in found.items() if own["leader"] == leader] + [{"id": node, "address": "", "suffrage": 0} for node in VOTERS if node not in found]
@@ -432,6 +432,7 @@ def shut_down(*received): log("Shutting down... "); stop(*received)
 log("Serving weaviate at http://[::]:8080")
 signal.signal(signal.SIGTERM, shut_down)
 if IS_ALONE or IS_UNLINKED: join()
+if IS_UNLINKED and state["leader"] == NAME: print('{"action":"raft","level":"info","msg":"election won","tally":1,"term":2}', flush=True)
 server = Server(("", 8080), Handler)
 if not IS_ALONE and not IS_UNLINKED: threading.Thread(target=join, daemon=True).start()
 if "LAB_SYNC" in ENV and "ASYNC_REPLICATION_DISABLED" not in ENV: threading.Thread(target=replicate, daemon=True).start()

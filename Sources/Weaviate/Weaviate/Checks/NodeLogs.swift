@@ -31,12 +31,10 @@ struct NodeLogs {
 
   /// Whether the version also tries to join gossip members outside RAFT_JOIN.
   ///
-  /// Nodes that started alone may then still end in one cluster (`weaviate/weaviate
-  /// cluster/bootstrap/bootstrap.go @v1.34.0`, back-ported). False where the version is unknown.
+  /// Nodes that started alone may then still end in one cluster. False where the version is unknown.
   var triesGossipMembers: Bool {
-    let range = VersionRange(">=1.31.17 <1.32, >=1.32.11 <1.33, >=1.33.1")
-    return logs.flatMap(\.versions).compactMap(SoftwareVersion.init).contains { version in
-      range?.contains(version) ?? false
+    logs.flatMap(\.versions).compactMap(SoftwareVersion.init).contains { version in
+      StartOrder.mergingReleases?.contains(version) ?? false
     }
   }
 

@@ -1,4 +1,5 @@
 import Basics
+package import Findings
 package import JSON
 
 /// The order in which nodes that are separate clusters start without merging.
@@ -6,7 +7,6 @@ package import JSON
 /// A starting node joins any leader that gossip shows it. So a node that gossip had not linked
 /// starts while the one that it joins is down.
 package struct StartOrder: Equatable, Sendable {
-  /// A running node.
   package struct Node {
     var service: String
     var name: String?
@@ -14,19 +14,34 @@ package struct StartOrder: Equatable, Sendable {
     var hosts: [String]
     /// The first host in its `CLUSTER_JOIN`.
     var joinedHost: String
-    /// The members that gossip shows it.
-    var seen: [RaftStatistics]
+    /// The names of the members that gossip shows it.
+    var linked: [String]
+    var leader: String
 
+    /// `seen` is what a running node reports, and empty for a stopped one.
     package init(
       service: String, hosts: [String], environment: [String: String], seen: [RaftStatistics]
     ) {
-      (self.service, self.hosts, self.seen) = (service, hosts, seen)
-      name = environment["CLUSTER_HOSTNAME"]
+      let name: String? = environment["CLUSTER_HOSTNAME"]
+      (self.service, self.name, self.hosts, linked) = (service, name, hosts, seen.map(\.name))
+      leader = seen.first { $0.name == name }?.leader ?? ""
       joinedHost = String(environment["CLUSTER_JOIN", default: ""].prefix { !":,".contains($0) })
     }
 
-    var leader: String { seen.first { $0.name == name }?.leader ?? "" }
+    /// Takes a stopped node for a cluster, if its own vote elected it, and it followed no other since.
+    package mutating func noteElection(in log: [String]) {
+      let last = log.last { line in line.contains("election won") || line.contains("follower state")
+      }
+      guard let last, last.contains(#""tally":1,"#) || last.contains("tally=1 ") else { return }
+      leader = name ?? service
+    }
   }
+
+  /// The releases in which a starting node joins a leader outside its `RAFT_JOIN`.
+  ///
+  /// See `weaviate/weaviate cluster/bootstrap/bootstrap.go @v1.34.0`, which was back-ported.
+  package static let mergingReleases: VersionRange? = VersionRange(
+    ">=1.31.17 <1.32, >=1.32.11 <1.33, >=1.33.1")
 
   /// The services of each cluster; nodes without a leader come last, since they are never ready.
   package let groups: [[String]]
@@ -36,9 +51,9 @@ package struct StartOrder: Equatable, Sendable {
   package init(of nodes: [Node] = []) {
     func rank(_ node: Node) -> (Int, Int, Int, String) {
       let own: Int = Self.hops(from: node, among: nodes)
-      let linked: [Node] = nodes.filter { other in node.seen.contains { $0.name == other.name } }
-      let nearest: Int = linked.map { Self.hops(from: $0, among: nodes) }.reduce(own, min)
-      return (node.leader.isEmpty ? 1 : 0, -nearest, own, node.service)
+      return (
+        node.leader.isEmpty ? 1 : 0, -Self.distance(of: node, among: nodes), own, node.service
+      )
     }
     let ordered: [Node] = nodes.sorted { rank($0) < rank($1) }
     let names: [String] = ordered.map(\.leader).distinct()
@@ -60,6 +75,20 @@ package struct StartOrder: Equatable, Sendable {
   package var json: JSONValue {
     let lists: [JSONValue] = groups.map { .array($0.map(JSONValue.string)) }
     return .object(["groups": .array(lists), "leaders": .number(Double(leaders))])
+  }
+
+  /// The services that have a leader, although gossip has not linked them with the node that they join.
+  package static func unlinked(_ nodes: [Node]) -> [String] {
+    nodes.filter { node in
+      !node.leader.isEmpty && distance(of: node, among: nodes) > 0
+        && (node.linked.count < 2 || Set(nodes.map(\.leader)).subtracting([""]).count > 1)
+    }.map(\.service)
+  }
+
+  /// The fewest hops of a node, and of those that gossip shows it.
+  private static func distance(of node: Node, among nodes: [Node]) -> Int {
+    let linked: [Node] = nodes.filter { other in node.linked.contains { $0 == other.name } }
+    return ([node] + linked).map { hops(from: $0, among: nodes) }.min() ?? 0
   }
 
   /// The steps along `CLUSTER_JOIN` to a node that joins no other.

@@ -106,8 +106,10 @@ extension ClusterRepair {
   func addresses(of wanted: [RepairNode]) -> [NodeAddress] {
     guard nodes.count > 1 else { return [] }
     return wanted.compactMap { node -> NodeAddress? in
+      // The engine forgets the address of a stopped container.
       guard let container = try? inspection(of: node),
-        let address = Self.addresses(in: container).first ?? lineWithAddress(of: container),
+        let address = Self.addresses(in: container).first
+          ?? startLog(of: container).last(where: { $0.lowercased().contains("tcp transport") }),
         case let octets = AddressCheck.octets(in: address), octets.count == 4
       else { return nil }
       let networks = container["NetworkSettings"]?["Networks"]?.members ?? [:]
@@ -118,18 +120,6 @@ extension ClusterRepair {
         node: node, octets: octets, network: networks.count == 1 ? assigning?.key : nil,
         isFixed: assigning == nil)
     }.sorted { $0.octets.lexicographicallyPrecedes($1.octets) }
-  }
-
-  /// The clusters that the running nodes form now.
-  func startOrder() throws -> StartOrder {
-    let running: [StartOrder.Node] = try nodes.filter { try isReady($0, "live") }.map { node in
-      let hosts: [String] = ProjectClients.names(
-        of: node.service, config["services"]?[node.service])
-      return try .init(
-        service: node.service, hosts: hosts, environment: node.environment,
-        seen: statistics(of: node))
-    }
-    return StartOrder(of: running)
   }
 
   /// The order in which nodes keep their addresses when they are started by hand.
@@ -143,14 +133,13 @@ extension ClusterRepair {
       .compactMap { $0.value["IPAddress"]?.string }.filter { !$0.isEmpty }
   }
 
-  /// The engine forgets the address of a stopped container; the node has logged it at its start.
-  private func lineWithAddress(of container: JSONValue) -> String? {
+  /// The first ten minutes of a container's last run, in which a node logs its address and leader.
+  func startLog(of container: JSONValue) -> [String] {
     guard let id = container["Id"]?.string, let text = container["State"]?["StartedAt"]?.string,
       let start = Timestamp(rfc3339: text).map({ $0.nanoseconds / 1_000_000_000 })
-    else { return nil }
+    else { return [] }
     let arguments = ["logs", "--since", "\(start - 5)", "--until", "\(start + 600)", id]
-    let log = try? host.docker(EngineCall(arguments: arguments, joinsErrors: true))
-    return log?.lines.last { $0.lowercased().contains("tcp transport") }
+    return (try? host.docker(EngineCall(arguments: arguments, joinsErrors: true)))?.lines ?? []
   }
 
   /// Starts separate clusters each when the former is ready; after a signal, the rest stays stopped.

@@ -26,6 +26,7 @@ extension ClusterRepair {
     guard !fromContainer else { return try saveFromContainers(wanted) }
     let restarted = try wanted.filter { try isRunning($0) && !runsInMemory($0) }
     try requireDataSurvives(.stop, of: restarted)
+    try planStart(of: restarted)
     let pause: String =
       restarted.isEmpty ? "" : ", which stops and starts \(restarted.list), one at a time"
     try confirm("save the data of \(wanted.list) in this folder\(pause)")

@@ -7,8 +7,11 @@ import Weaviate
 /// What a repair finds out before its first change; each refusal names a way on.
 extension ClusterRepair {
   /// Fails unless these nodes come back with their data after a stop.
-  func requireRestartable(_ nodes: [RepairNode]) throws {
+  ///
+  /// With `atOnce` they stop together, and the caller chooses the order of their start.
+  func requireRestartable(_ nodes: [RepairNode], atOnce: Bool = false) throws {
     try requireStartable(nodes)
+    if !atOnce, !hasConfirmedPlan, !nodes.isEmpty { try planStart(of: nodes) }
     for image in nodes.map(\.image).distinct() where !image.isEmpty {
       do { try docker(["image", "inspect", image]) } catch RepairError.failed {
         let pull: String = Self.shellLine(["docker", "pull", image])

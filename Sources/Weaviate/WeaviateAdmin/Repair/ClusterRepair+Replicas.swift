@@ -223,6 +223,7 @@ extension ClusterRepair {
   package func recreateWritable(_ wanted: [RepairNode]) throws {
     let onDisk = try wanted.filter { try !disk(of: $0).isInMemory }
     try requireStartable(onDisk)
+    try planStart(of: onDisk)
     try requireDataSurvives(.recreation, of: onDisk)
     if !onDisk.isEmpty { try confirm("apply the compose file to \(onDisk.list)") }
     try protectFromMissedDeletes(starting: onDisk)

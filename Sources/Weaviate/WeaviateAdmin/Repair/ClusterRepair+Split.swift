@@ -10,7 +10,7 @@ extension ClusterRepair {
   /// The collections in `leaving` will not be copied back.
   package func setAside(_ wanted: [RepairNode], leaving: [String] = []) throws {
     try requireProject()
-    try requireRestartable(nodes)
+    try requireRestartable(nodes, atOnce: true)
     try requireDataSurvives(.recreation, of: nodes)
     let earlier = try journal()
     if earlier.stage == .finished, try isWhole(settingAside: wanted) ?? hasBegun(earlier) {
@@ -205,7 +205,7 @@ extension ClusterRepair {
       try !script("ls -A", on: $0, in: Self.asideFolder).contains(".shards-restored")
     }
     guard !pending.isEmpty else { return }
-    try requireRestartable(nodes)
+    try requireRestartable(nodes, atOnce: true)
     let (shards, placements) = (try journal().inventory.shards, try placements(on: target))
     host.logProgress("stopping all nodes to restore shards on \(pending.list)")
     try stop(nodes)

@@ -1,5 +1,4 @@
 import JSON
-import Synchronization
 import Weaviate
 
 /// Waiting for nodes, and starting them in an order that forms one cluster.
@@ -51,20 +50,22 @@ extension ClusterRepair {
   /// A partial start leaves the clients alone.
   package func upProject(only part: PartialStart? = nil) throws {
     try requireStartable(part?.renewed ?? nodes)
-    if let part, !part.restarted.isEmpty { try requireRestartable(part.restarted) }
+    if let part, !part.restarted.isEmpty {
+      try requireRestartable(part.restarted, atOnce: true)
+    }
     let journal = try journal()
     if journal.isOpen, journal.stage < .recovered {
       throw refusal(ofOpenRepair: "a repair is unfinished")
     }
     try requireDataSurvives(.recreation, of: part?.renewed ?? allServers)
+    try planStart(
+      of: try part.map { try $0.renewed + $0.restarted + stoppedNodes(besides: $0) } ?? nodes,
+      stopping: part?.restarted ?? [])
     let exposure: StartExposure = try exposureOfStart()
     if exposure == .replication { try requireReplicationSwitch(renewing: part?.renewed ?? nodes) }
     try logForecastOfStart()
     let change: String = part?.renewed == [] ? "" : "apply the compose file, and "
     try confirm("\(change)start the nodes with their old addresses")
-    if let order = try? startOrder(), order.leaders > 1 {
-      memory.startOrder.withLock { $0 = order }
-    }
     // The start waits for the nodes then, and they wait for their modules.
     if exposure != .none { try startServicesOfNodes(renewing: part == nil) }
     if exposure == .replication {
@@ -76,15 +77,18 @@ extension ClusterRepair {
       try protectFromMissedDeletes(starting: nodes)
     }
     if let part {
-      let stopped = try nodes.filter {
-        try !(part.renewed + part.restarted).contains($0)
-          && inspection(of: $0)?["State"]?["Running"]?.bool == false
-      }
-      try up(part, starting: stopped)
+      try up(part, starting: stoppedNodes(besides: part))
     } else {
       try up(nodes, wholeProject: true)
     }
     try awaitProtection()
+  }
+
+  private func stoppedNodes(besides part: PartialStart) throws -> [RepairNode] {
+    try nodes.filter { node in
+      try !(part.renewed + part.restarted).contains(node)
+        && inspection(of: node)?["State"]?["Running"]?.bool == false
+    }
   }
 
   /// Ends a start; it fails unless the collections are protected, since a later step may start clients.
@@ -248,7 +252,7 @@ extension ClusterRepair {
         return host.logProgress("no node is trying to join; the addresses stay as they are")
       }
     }
-    try requireRestartable(nodes)
+    try requireRestartable(nodes, atOnce: true)
     // Inside a larger command, its own start has decided about the order.
     if !hasConfirmedPlan { try requireNoSplit((try? leaders(of: readyNodes())) ?? []) }
     let isExposed: Bool = try exposureOfStart() == .replication

@@ -54,6 +54,30 @@ struct StartOrderTests {
     #expect(StartOrder(of: nodes).groups == [["b"], ["a"]])
   }
 
+  @Test(arguments: [
+    ([#"{"msg":"election won","tally":1,"term":2}"#], true),
+    ([#"msg="election won" action=raft tally=1 term=2"#], true),
+    ([#"{"msg":"election won","tally":2,"term":2}"#], false),
+    (
+      [#"{"msg":"election won","tally":1,"term":2}"#, #"{"msg":"entering follower state"}"#], false
+    ),
+    ([], false),
+  ])
+  func `A stopped node is a cluster if it was elected alone`(log: [String], isAlone: Bool) {
+    var nodes = [node("a", seen: [:]), node("b", joins: "a", seen: [:])]
+    nodes[1].noteElection(in: log)
+    #expect((StartOrder(of: nodes).groups == [["b"], ["a"]]) == isAlone)
+    #expect(StartOrder.unlinked(nodes) == (isAlone ? ["b"] : []))
+  }
+
+  @Test func `A majority is not unlinked while the node that it joins is down`() {
+    let seen = ["b": "b", "c": "b"]
+    let nodes = [
+      node("a", seen: [:]), node("b", joins: "a", seen: seen), node("c", joins: "a", seen: seen),
+    ]
+    #expect(StartOrder.unlinked(nodes).isEmpty)
+  }
+
   @Test func `A journal keeps the order, and one of an earlier release has none`() {
     let order = StartOrder(of: [node("a", seen: ["a": "a"]), node("b", joins: "a", seen: [:])])
     #expect(StartOrder(order.json) == order && order.leaders == 1)
