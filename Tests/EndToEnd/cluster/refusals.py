@@ -208,7 +208,7 @@ def missing_image() -> None:
 
 @case
 def older_image() -> None:
-    cluster = Cluster(image="semitechnologies/weaviate:1.39.0", **SPLIT)
+    cluster = Cluster(image="semitechnologies/weaviate:1.39.0", room=90_000, **SPLIT)
     for node in NODES:
         cluster.refuses("image-older", SET_ASIDE)
         cluster.edit(node, image=re.findall(r"back to (\S+),", cluster.message)[0])
@@ -421,6 +421,14 @@ def other_replicas_differ() -> None:
     cluster.shell(cluster.refuses("counts-differ", REPAIR_SEGMENT)[0])
     cluster.again()
     assert cluster.did("node1/damaged")
+
+
+@case
+def conflict_beside_a_closed_replica() -> None:
+    """Async replication would decide the conflict, so it stays off."""
+    cluster = Cluster(counts={"node1": None}, deleted=["node3"])
+    cluster.refuses("no-repair-in-place", "fill --yes")
+    assert not cluster.stack.cluster.schema["Article"]["replicationConfig"].get("asyncEnabled")
 
 
 @case

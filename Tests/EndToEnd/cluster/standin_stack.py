@@ -211,7 +211,7 @@ class Stack:
         folder, settings = self.home / "volumes" / service, self.config().get(service, {})
         folder.mkdir(parents=True, exist_ok=True)
         use = "10000 0 100%" if service in self.full else f"1000 {self.room} 10%"
-        environment = {**settings.get("environment", {}), "PERSISTENCE_DATA_PATH": str(folder), "NODE": service, "DISK": f"{'tmpfs' if service in self.tmpfs else '/dev/sda'} 10000 {use} /data"}
+        environment = {**settings.get("environment", {}), "PERSISTENCE_DATA_PATH": str(folder), "NODE": service, "DISK": f"{'tmpfs' if service in self.tmpfs else '/dev/sda'} {max(10000, 1000 + self.room)} {use} /data"}
         return {"run": [re.sub(rf"{DATA}|(?<![\w/])/(data|old)\b", str(folder), word) for word in words], "env": environment}
 
     def docker(self, words):

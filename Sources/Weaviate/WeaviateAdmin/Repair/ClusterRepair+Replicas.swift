@@ -68,12 +68,24 @@ extension ClusterRepair {
     return settled
   }
 
-  /// Whether one replica is closed, as after damage, the others agree, and no delete can be undone.
+  /// Whether one replica is closed, as after damage, the others at most lag, and no delete can be undone.
+  ///
+  /// It refuses if the others have a conflict, since no write reaches all replicas then.
   private func onlyHasClosedReplica(_ collection: CollectionSchema) throws -> Bool {
     let partition = CopyPartition(collection: collection.name)
     let closed: [String] = try nodes.filter { try !isOpen(partition, on: $0) }.services
-    return try closed.count == 1 && !mayDiffer(collection, without: closed, retryingUntil: 0)
-      && (!journal().isExposed(collection) || appliesStrategyAtOnce() == true)
+    guard closed.count == 1 else { return false }
+    if try mayDiffer(collection, without: closed, retryingUntil: 0) {
+      guard !collection.hasTenants else { return false }
+      try ReplicaInquiry(collection, with: self, without: closed).forEachDifference(in: partition) {
+        states in
+        guard states.kind == .conflict else { return }
+        throw refusal(
+          toRepair: collection.name, readingFrom: nodes.filter { !closed.contains($0.service) },
+          "\(closed[0]) cannot open \(collection.name), and its other replicas have a conflict")
+      }
+    }
+    return try !journal().isExposed(collection) || appliesStrategyAtOnce() == true
   }
 
   /// Returns the collections that need no async replication from `fill`; none if the nodes are apart.

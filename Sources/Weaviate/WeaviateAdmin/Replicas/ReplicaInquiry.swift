@@ -21,15 +21,18 @@ final class ReplicaInquiry {
 
   let collection: CollectionSchema
   private let repair: ClusterRepair
+  /// The nodes that are asked.
+  private let nodes: [RepairNode]
   private var knownMembers: [Member]?
   private var knownPlacement: ShardPlacement?
   private var knownReliable: [String]?
 
   private static let maxIDsPerRequest = 1000
 
-  init(_ collection: CollectionSchema, with repair: ClusterRepair) {
+  init(_ collection: CollectionSchema, with repair: ClusterRepair, without closed: [String] = []) {
     self.collection = collection
     self.repair = repair
+    nodes = repair.nodes.filter { !closed.contains($0.service) }
   }
 
   /// Whether every node holds every shard of a partition.
@@ -55,8 +58,8 @@ final class ReplicaInquiry {
   func forEachDifference(in partition: CopyPartition, _ visit: (ReplicaStates) throws -> Void)
     throws
   {
-    let services: [String] = repair.nodes.services
-    var walk = ContentWalk(try repair.nodes.map { try repair.listing(of: partition, on: $0) })
+    let services: [String] = nodes.services
+    var walk = ContentWalk(try nodes.map { try repair.listing(of: partition, on: $0) })
     var reported = 0
     func nextPage() throws -> [ContentWalk.Difference]? {
       do { return try walk.advance() } catch { throw repair.failure(error, comparing: partition) }
@@ -143,10 +146,13 @@ final class ReplicaInquiry {
     let replicaCount: Int = min(collection.factor, repair.nodes.count)
     for (shard, names) in try shards(of: partition).sorted(by: { $0.key < $1.key }) {
       var knowing: [Int] = ids.map { _ in 0 }
-      for name in names.sorted() {
+      let holders: [Member] = try names.sorted().map { name in
         guard let member = try members().first(where: { $0.name == name }) else {
           throw refusal("no service is known for the node \(name)", partition)
         }
+        return member
+      }.filter { nodes.services.contains($0.settings.service) }
+      for member in holders {
         let digests: [ReplicaDigest] = try digests(of: ids, in: shard, on: member)
         guard names.count >= replicaCount || digests.allSatisfy({ $0 == .neverHeld }) else {
           throw Silence(
@@ -155,7 +161,7 @@ final class ReplicaInquiry {
         for (index, digest) in digests.enumerated() where digest != .neverHeld {
           states[index].add(digest, of: member.settings.service)
           knowing[index] += 1
-          states[index].isLacked = knowing[index] < names.count
+          states[index].isLacked = knowing[index] < holders.count
         }
       }
     }
