@@ -175,3 +175,11 @@ formats:
         gives: {job: resize, outcome: done}
       - line: 'level=INFO msg="Task started" task=resize'
         gives: {outcome: none}
+  # An attempt that will be repeated has failed too.
+  - match: ['job failed, ', 'Job failed, ', 'task failed, ', 'Task failed, ']
+    outcome: failed
+    examples:
+      - line: 'level=ERROR msg="job failed, will retry" job=send_mail attempt=1'
+        gives: {job: send_mail, outcome: failed}
+      - line: 'level=INFO msg="no job failed, all is well"'
+        gives: {outcome: none}

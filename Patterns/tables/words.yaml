@@ -269,6 +269,12 @@
 - name: keywords/activity
   words: [start, boot, initiali, running, available, port, "http:", "https:"]
 
+# StartBanner: how the words of a start begin, and the words of other things that start
+- name: banner/stems
+  words: [starting, started, restart, version, boot, initiali, launch]
+- name: banner/other-work
+  words: [request, requests, get, post, checkpoint, restartpoint, saving, statement, select, insert, alter, varchar, varying]
+
 # LoggedAdvice
 - name: advice/openings
   words: ["please ", "try ", "you can ", "you must ", "you need ", "you should ", "make sure ",

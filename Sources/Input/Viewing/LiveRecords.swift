@@ -78,7 +78,9 @@ package struct LiveRecords {
     var viewed = ViewedRecord(
       record, service: known.service, replica: name.isEmpty ? stream.owner.replica : name)
     if let exit, !name.isEmpty { (viewed.isEvent, viewed.level) = (true, exit.level) }
-    (viewed.time, viewed.isTimeInferred) = (record.time ?? known.time, record.time == nil)
+    (viewed.time, viewed.isTimeInferred) = (
+      record.time ?? known.time, record.time == nil || exit != nil
+    )
     batch.append((known.time ?? .min, viewed))
     batchBytes += viewed.byteCount
   }

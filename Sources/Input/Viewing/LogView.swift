@@ -126,7 +126,7 @@ package struct LogView {
         return
       }
       var record = record
-      record.level = exit.level
+      (record.level, record.time) = (exit.level, nil)
       queue(of: exit.container(among: queues.keys) ?? "")?.append(
         record, nearby: nearby, isEvent: true)
     }

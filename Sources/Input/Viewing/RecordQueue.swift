@@ -60,8 +60,9 @@ final class RecordQueue {
     }
     let header = oldest.headers[position]
     firstTime = firstTime ?? header.time
-    // The time of another container counts only for one that never states its own.
-    lastTime = header.time ?? (firstTime == nil ? header.nearby : lastTime ?? firstTime)
+    // The time of another container counts only for one that never states its own, and for an exit.
+    let isNearby = firstTime == nil || header.isEvent && header.nearby != nil
+    lastTime = header.time ?? (isNearby ? header.nearby : lastTime ?? firstTime)
     current = LentRecord(
       queue: self, text: oldest.text(at: position), time: lastTime, level: header.level,
       isTimeInferred: header.time == nil, isEvent: header.isEvent, file: header.file,

@@ -18,7 +18,10 @@ package struct EventSummary: Sendable {
   package var error: LoggedError?
 
   init(_ event: LogEvent, isError: Bool) {
-    (role, level, self.isError) = (event.role, event.record.level, isError)
+    // While a log is read, a piece of a word is enough to keep a line as a possible start.
+    let isNoStart =
+      event.role == .start && !StartBanner.isIn(event.record.message.string(limit: 240))
+    (role, level, self.isError) = (isNoStart ? .ordinary : event.role, event.record.level, isError)
     errorKey = event.errorKey
     isUnreadRequest = event.isUnreadRequest
     work = event.work?.map { $0.string(limit: 2048) }

@@ -15,6 +15,8 @@ package final class LogReader {
     package var head: [UInt8]?
     /// Whether the first lines may continue records of an earlier part of the log.
     package var isLaterPart = false
+    /// The `streamTime` of the lines before a later part.
+    package var streamTime: Int64?
     /// Whether the source is only a part of its log; `edges` is then set.
     package var isPart = false
     /// Whether reading stops at a line that may continue a record of an earlier part.
@@ -54,6 +56,7 @@ package final class LogReader {
     self.options = options
     intake = LineIntake(container: options.container, readsBothClocks: options.readsBothClocks)
     intake.isLaterPart = options.isLaterPart
+    intake.streamTime = options.streamTime
     intake.keepsLinesApart = options.keepsLinesApart
     intake.keepsEveryLine = options.keepsEveryLine
   }
@@ -75,6 +78,9 @@ package final class LogReader {
   private static func sniffed(_ head: [UInt8]) -> SniffedFormat {
     head.withUnsafeBytes { FormatSniffer.sniff(ByteText($0)[0..<FormatSniffer.window]) }
   }
+
+  /// The latest timestamp in a log of several containers, which Compose's line about an exit gets.
+  package var streamTime: Int64? { intake.streamTime }
 
   /// What was read so far; complete after `finish`.
   package var statistics: SourceStatistics { intake.statistics }

@@ -77,7 +77,7 @@ extension LogPart {
     var edges = PartEdges()
     do throws(LogStreamError) {
       options.head = try file.contents(limit: EvidenceKind.headBytes).bytes
-      if range.start > 0 { try part.recall(path, options) }
+      if range.start > 0 { options.streamTime = try part.recall(path, options) }
       let reader = LogReader(options: options)
       defer {
         part.files[0].statistics = reader.statistics
@@ -94,7 +94,10 @@ extension LogPart {
   }
 
   /// Interprets the lines just before the part without counting them, since work may span its start.
+  ///
+  /// - Returns: The time that the log has reached there.
   private mutating func recall(_ path: String, _ options: LogReader.Options) throws(LogStreamError)
+    -> Int64?
   {
     let (source, length) = (try DescriptorSource(path: path), min(offset, 32 << 10))
     try source.seek(to: offset - length)
@@ -107,6 +110,7 @@ extension LogPart {
     bytes.withUnsafeBytes { reader.consume(ByteText($0), take) }
     reader.finish(take)
     readers = earlier.readers
+    return reader.streamTime
   }
 
   /// The part for a log that is skipped as a duplicate; it has only the file sizes.
@@ -136,6 +140,9 @@ extension LogPart {
         let exit = ComposeExit(record.text),
         isCombined || exit.name.withByteText(ComposePrefix.isReplica)
       {
+        if record.time != nil, choice?.decision(record, container: exit.name) == .isOutsideTime {
+          return
+        }
         return take(exit, in: record, path: path, container: isCombined ? exit.name : Self.unnamed)
       }
       let container = isCombined ? record.container ?? LineSource.compose.rawValue : Self.unnamed

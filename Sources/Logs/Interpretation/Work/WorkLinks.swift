@@ -63,6 +63,8 @@ struct WorkLinks: @unchecked Sendable {
       if id != nil || parts.isDeclared { noteStart(parts, id: id) }
       guard let job = parts.job, let outcome = parts.outcome else { return nil }
       (work.method, work.target, work.outcome) = (nil, job, outcome)
+      // A job that fails again has counted at its first attempt.
+      work.isRepeat = outcome == .failed && record.fields["attempt"]?.number(at: 0)?.value ?? 1 > 1
       return work
     }
     work.outcome = WorkOutcome(status: status)

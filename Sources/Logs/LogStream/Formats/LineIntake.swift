@@ -14,6 +14,8 @@ final class LineIntake {
   @exclusivity(unchecked) var isLaterPart = false {
     didSet { assembler.keepsUnsureStarts = isLaterPart }
   }
+  /// The latest timestamp of any named container so far.
+  @exclusivity(unchecked) var streamTime: Int64?
   var keepsLinesApart = false
   var keepsEveryLine = false {
     didSet { assembler.keepsEveryLine = keepsEveryLine }
@@ -180,6 +182,15 @@ final class LineIntake {
     if origin.time == nil, let foreign = foreignStamp(line, at: start) {
       origin.time = foreign.nanoseconds
       stampEnd = foreign.end + 1
+    }
+    if let time = origin.time {
+      if container !== directory.unnamed { streamTime = max(time, streamTime ?? time) }
+    } else if streamTime != nil, container === directory.unnamed, ComposeExit(line) != nil {
+      // Compose gives an exit no time, and prints it when it happens.
+      var placed = origin
+      placed.time = streamTime
+      acceptLine(line.dropping(start), placed, container, body)
+      return nil
     }
     let payload = detailsEnd(line, from: stampEnd)
     // What the engine writes before each piece of a line: the same stamp and attributes.

@@ -200,6 +200,12 @@ package enum TraceRules {
     {
       return .continues(.none)
     }
+    // Django's default handler writes no header before the message of a traceback.
+    if record.lineCount == 1, record.firstLine.hasPrefix("Internal Server Error: "),
+      isTraceback(line)
+    {
+      return .continues(.python)
+    }
     guard record.hasHeader, record.lineCount == 1 else { return .starts }
     // MySQL and MariaDB break their ready message in two.
     if line.hasPrefix("Version: '"), record.firstLine.hasSuffix("ready for connections.") {

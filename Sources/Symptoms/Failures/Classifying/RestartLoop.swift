@@ -1,5 +1,6 @@
 import Findings
 import Health
+import Interpretation
 
 /// Detects a restart loop from a log alone.
 ///
@@ -117,13 +118,7 @@ enum RestartLoop {
 
   /// Whether a line announces a start, as `Starting shop version 1` does, and not a request.
   private static func isStartLine(_ text: String) -> Bool {
-    // A name such as `started_at` announces nothing.
-    let text = text.lowercased().split(separator: " ").filter { !$0.contains("_") }.joined(
-      separator: " ")
-    let hasStartWord =
-      ["starting", "started", "version", "boot", "initiali", "launch"].contains(
-        where: text.contains)
-      || WorkSign.programStart.isIn(text)
-    return hasStartWord && !["request", " get ", " post ", "http/1"].contains { text.contains($0) }
+    StartBanner.isIn(text)
+      || WorkSign.programStart.isIn(text) && !StartBanner.isAboutOtherWork(text)
   }
 }

@@ -15,6 +15,10 @@ struct WholeErrorTests {
       "[2026-01-01 10:00:00] local.ERROR: no price {\"exception\":\"x", "[stacktrace]", "#0 {main}",
       "\"} ",
     ],
+    [
+      "Internal Server Error: /cart", "Traceback (most recent call last):",
+      "  File \"/app/a.py\", line 4, in get", "KeyError: 'tax'",
+    ],
     ["2026-01-01T10:00:00.000Z\tERROR\tno price", "main.price", "\t/app/main.go:7"],
     [
       "2026-01-01 10:00:00.000 UTC [7] ERROR:  no table",
@@ -64,6 +68,14 @@ struct WholeErrorTests {
     let interpreter = TextInterpreter()
     _ = interpreter.summary(of: "expected -----BEGIN PRIVATE KEY-----")
     #expect((line.withByteText { interpreter.event(of: $0).record.text.string } == line) == isKept)
+  }
+
+  @Test(arguments: [
+    ("Starting shop version 1", true), ("LOG:  checkpoint starting: time", false),
+    ("SELECT started FROM jobs", false), ("the column ProductVersion is running late", false),
+  ])
+  func onlyABannerIsAStart(line: String, isStart: Bool) {
+    #expect((TextInterpreter().summary(of: line).role == .start) == isStart)
   }
 
   @Test(arguments: errors) func anErrorCountsOnce(lines: [String]) {
