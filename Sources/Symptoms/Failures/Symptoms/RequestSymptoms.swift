@@ -49,6 +49,7 @@ struct RequestSymptoms {
     let refused = open.filter { requests in
       !requests.isServerError && requests.attempts >= attempts
         && (successes.isEmpty || !Self.isUnsolicited(requests.route))
+        && (activity.served == nil || !Self.areUnusedConnections(requests))
     }
     add(.refusedRequests, refused)
     // The successes may be among the lines that a filter has skipped.
@@ -73,6 +74,11 @@ struct RequestSymptoms {
     ["GET /favicon.", "GET /robots.txt", "GET /."].contains { start in
       route?.hasPrefix(start) == true
     }
+  }
+
+  /// Whether clients opened connections and sent no request, as browsers do to be ready.
+  private static func areUnusedConnections(_ requests: OpenRequests) -> Bool {
+    [400, 408].contains(requests.status) && requests.line?.text.contains(#" "-" 40"#) == true
   }
 
   /// A missing page of metrics leaves its container healthy.
