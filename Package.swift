@@ -139,14 +139,15 @@ let package = Package(
       ]),
 
     module("Symptoms/Health", ["Basics", "BuiltInPatterns", "Findings", "Platform", "YAML"]),
+    module("Symptoms/Incidents", ["Basics", "Findings", "Health", "Platform"]),
     module(
       "Symptoms/Places",
       ["Basics", "BuiltInPatterns", "Findings", "Interpretation", "Platform", "YAML"]),
     module(
       "Symptoms/Failures",
       [
-        "Basics", "BuiltInPatterns", "Findings", "Health", "Interpretation", "LogStream",
-        "Matching", "Places", "Platform", "Redaction", "Rules", "YAML",
+        "Basics", "BuiltInPatterns", "Findings", "Health", "Incidents", "Interpretation",
+        "LogStream", "Matching", "Places", "Platform", "Redaction", "Rules", "YAML",
       ]),
 
     module("Stack/Builds", ["Basics", "BuiltInPatterns", "JSON", "YAML"]),
@@ -221,7 +222,8 @@ let package = Package(
       [
         "Basics", "Builds", "BuiltInPatterns", "CauseSources", "ComposeChecks", "ComposeFile",
         "Diagnosis", "Docker", "EvidenceFiles", "Failures", "FileMismatches", "Findings", "Health",
-        "Intake", "Interpretation", "JSON", "LogImport", "LogStream", "Matching", "Places",
+        "Incidents", "Intake", "Interpretation", "JSON", "LogImport", "LogStream", "Matching",
+        "Places",
         "Platform", "Redaction", "Remedies", "ReportModel", "Rules", "StackModel", "Templates",
         "Viewing", "YAML",
       ]),
@@ -312,11 +314,14 @@ let package = Package(
     tests("Logs/TemplatesTests", ["Findings", "LogStream", "Templates"]),
     tests("Logs/RulesTests", ["BuiltInPatterns", "Findings", "LogStream", "Matching", "Rules"]),
     tests("Logs/InterpretationTests", ["Findings", "Interpretation", "LogStream", "Rules"]),
-    tests("Symptoms/HealthTests", ["Findings", "Health"]),
+    tests("Symptoms/HealthTests", ["Findings", "Health", "Incidents"]),
     tests("Symptoms/PlacesTests", ["Findings", "Places"]),
     tests(
       "Symptoms/FailuresTests",
-      ["Failures", "Findings", "Health", "Interpretation", "LogStream", "Rules", "YAML"]),
+      [
+        "Failures", "Findings", "Health", "Incidents", "Interpretation", "LogStream", "Rules",
+        "YAML",
+      ]),
     tests(
       "Stack/ComposeTests",
       [
@@ -327,7 +332,8 @@ let package = Package(
       "Stack/BuildsTests",
       ["Basics", "Builds", "ComposeFile", "FileMismatches", "Findings", "StackModel", "YAML"]),
     tests("Stack/DockerTests", ["ComposeFile", "Docker", "Findings", "StackModel"]),
-    tests("Causes/DiagnosisTests", ["Diagnosis", "Findings", "Health", "Remedies", "YAML"]),
+    tests(
+      "Causes/DiagnosisTests", ["Diagnosis", "Findings", "Health", "Incidents", "Remedies", "YAML"]),
     tests(
       "Causes/CauseSourcesTests",
       [

@@ -3,6 +3,7 @@
 # product's file. Where several rows fit, the first one wins.
 - kind: postgres
   title: PostgreSQL
+  client-errors: [psycopg, asyncpg, postgres, 'pg::', 'pq: ', pgx, npgsql, psqlexception, ':5432', sqlstate, sqlexception, sqlalchemy, jdbc, database error]
   traits: [private, starts-slowly, saves-at-stop]
   idle-mib: 32
   database: true
@@ -22,6 +23,7 @@
   log-marks: ['] LOG:', '] FATAL:', '] ERROR:', '] PANIC:', '] HINT:', '] WARNING:']
 - kind: mysql
   title: MySQL
+  client-errors: [mysql, mariadb, ':3306', lock wait timeout, unknown column, sqlstate, sqlexception, sqlalchemy, jdbc, database error]
   traits: [private, starts-slowly, saves-at-stop]
   idle-mib: 160
   database: true
@@ -39,6 +41,7 @@
   family: mariadb
 - kind: mysql
   title: MariaDB
+  client-errors: [mysql, mariadb, ':3306', lock wait timeout, unknown column, sqlstate, sqlexception, sqlalchemy, jdbc, database error]
   traits: [private, starts-slowly, saves-at-stop]
   idle-mib: 160
   database: true
@@ -59,6 +62,7 @@
   log-marks: ['[Note]', '[ERROR]', '[Warning]', '[System]', '[Entrypoint]']
 - kind: mongodb
   title: MongoDB
+  client-errors: [mongo, ':27017']
   traits: [private, starts-slowly, saves-at-stop]
   idle-mib: 128
   database: true
@@ -75,6 +79,7 @@
   family: mongodb
 - kind: mssql
   title: SQL Server
+  client-errors: [mssql, sqlclient, sql server, ':1433']
   traits: [private, starts-slowly]
   idle-mib: 1536
   database: true
@@ -84,6 +89,7 @@
   hints: [MSSQL]
 - kind: clickhouse
   title: ClickHouse
+  client-errors: [clickhouse]
   traits: [private, starts-slowly, saves-at-stop]
   idle-mib: 512
   ports: [8123, 9000, 9009]
@@ -91,6 +97,7 @@
   hints: [CLICKHOUSE]
 - kind: cassandra
   title: Cassandra
+  client-errors: [cassandra]
   traits: [private, starts-slowly, saves-at-stop]
   idle-mib: 1024
   ports: [9042, 7000, 7001, 7199]
@@ -98,6 +105,7 @@
   capabilities: [CHOWN, SETGID, SETUID]
 - kind: neo4j
   title: Neo4j
+  client-errors: [neo4j]
   traits: [private, starts-slowly, saves-at-stop]
   idle-mib: 512
   ports: [7687, 7474, 7473]
@@ -115,6 +123,7 @@
   hints: [COUCHDB]
 - kind: redis
   title: Redis
+  client-errors: [redis, valkey, ':6379', oom command, misconf]
   traits: [private, saves-at-stop, reads-named-file]
   logins:
     accounts:
@@ -130,6 +139,7 @@
   log-marks: [':M ', ':C ', ':S ', ':X ', '# Fatal', '*** FATAL']
 - kind: memcached
   title: Memcached
+  client-errors: [memcache, ':11211']
   traits: [private]
   ports: [11211]
   hints: [MEMCACHED, MEMCACHE]
@@ -138,6 +148,7 @@
   programs: [memcached]
 - kind: elasticsearch
   title: Elasticsearch
+  client-errors: [elasticsearch]
   traits: [private, starts-slowly, saves-at-stop]
   idle-mib: 768
   ports: [9200, 9300]
@@ -146,6 +157,7 @@
   family: elasticsearch
 - kind: opensearch
   title: OpenSearch
+  client-errors: [opensearch]
   traits: [starts-slowly]
   idle-mib: 768
   ports: [9200, 9300, 9600]
@@ -161,6 +173,7 @@
   family: etcd
 - kind: minio
   title: MinIO
+  client-errors: [minio]
   logins:
     accounts:
       - {user: [MINIO_ROOT_USER, MINIO_ACCESS_KEY], password: [MINIO_ROOT_PASSWORD, MINIO_SECRET_KEY]}
@@ -169,6 +182,7 @@
   hints: [MINIO, S3, AWS]
 - kind: qdrant
   title: Qdrant
+  client-errors: [qdrant]
   ports: [6333, 6334]
   hints: [QDRANT]
   lacks: [curl, wget]
@@ -182,6 +196,7 @@
   family: weaviate
 - kind: rabbitmq
   title: RabbitMQ
+  client-errors: [amqp, rabbitmq, pika., ':5672']
   traits: [starts-slowly, saves-at-stop]
   idle-mib: 96
   logins:
@@ -197,6 +212,7 @@
   log-marks: ['] <0.', BOOT FAILED]
 - kind: kafka
   title: Kafka
+  client-errors: [kafka]
   traits: [starts-slowly, saves-at-stop]
   idle-mib: 384
   ports: [9092]
@@ -210,6 +226,7 @@
   hints: [ZOOKEEPER, ZK]
 - kind: nats
   title: NATS
+  client-errors: ['nats: ']
   ports: [4222, 6222, 8222]
   schemes: [nats]
   hints: [NATS]

@@ -27,11 +27,30 @@
   words: [[gateway], [bad, timeout, time]]
 - is: upstreamError
   words: [[httperror, httpstatuserror, upstream], [server, answered, returned, responded]]
+- is: upstreamError
+  words: [[status], [unexpected, request, answered, returned, responded]]
+# A client got no answer, in words that no rule knows.
+- is: noAnswer
+  words: [[timeout, timeouterror, timed, deadline, canceled, cancelled, eof, econnreset, econnrefused]]
+- is: noAnswer
+  words: [[connection, socket], [closed, reset, refused, lost, hang]]
+# A client could not even find the way to its server.
+- is: unreachable
+  words: [[unreachable, enotfound, getaddrinfo, enetunreach, ehostunreach, unknownhostexception]]
+- is: unreachable
+  words: [[host, name], [resolve, resolution, translate, such, route, known]]
+# The container itself has no network.
+- is: noNetwork
+  words: [[network], [unreachable]]
 # A running server reads its configuration again, and then logs its ready line anew.
 - is: configurationReload
   words: [[reloading], [haproxy, configuration, config]]
 - is: configurationReload
   words: [[reconfiguring]]
+- is: configurationReload
+  words: [[config, configuration], [reloaded]]
+- is: configurationReload
+  words: [[stopped], [previous], [server]]
 - is: configurationReload
   words: [[graceful], [restart], [received, doing]]
 - is: stop

@@ -144,7 +144,9 @@ struct PeriodCauses {
 
   /// The chosen cause; else a crash, the class of its line, or what the period shows of the root.
   private func summary(of incident: Incident, _ cause: FoundCause?) -> Incident.Cause {
-    if let cause, !cause.isEcho || incident.outage?.countsRequests != true {
+    if let cause,
+      !cause.isEcho || incident.outage?.countsRequests != true && incident.basis != .ended
+    {
       return .init(cause.id, cause.statement, isTitle: true)
     }
     let root = incident.root
@@ -226,7 +228,7 @@ extension Outage {
     }
     return line?.failureClass?.isAboutPeer == true
       ? "A service behind \(front) did not respond"
-      : "\(unit == .job ? "Jobs" : "Requests") failed, and the logs do not show why"
+      : "\(unit == .job ? "Jobs" : "Requests") \(unit == .job ? "of" : "to") \(front) failed, and the logs do not show why"
   }
 }
 

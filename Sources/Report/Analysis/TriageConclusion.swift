@@ -43,9 +43,8 @@ package struct TriageConclusion {
     let timelines = timelines(of: stack)
     // 1: What is failing now?
     let services = timelines.timelines.endingSymptoms(resolvedBy: evidence.history)
-    let states = ServiceStates(services, now: timelines.now, periods: timelines.periods)
     // 2: Where does it begin?
-    var health = StackHealth(states)
+    var health = timelines.health(of: services)
     let earlier = stack.deleted.faults(
       beside: timelines.timelines, health, knowledge.logAnalyzer, ignored: stack.ignored)
     health.add(earlier.filter { fault in !stack.deleted.isOld(fault.incident) })

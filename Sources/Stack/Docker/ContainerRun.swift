@@ -49,6 +49,8 @@ struct ContainerHistory {
   private(set) var created: [String: [ContainerEvent]] = [:]
   private(set) var destroyed: Set<String> = []
   private(set) var restartedByHand: [String: [ContainerEvent]] = [:]
+  /// The times in which a container was paused, by service.
+  private(set) var pauses: [String: [ContainerTimeline.Run]] = [:]
   /// The changes of health since the last start, by container.
   private var healthEvents: [String: [ContainerEvent]] = [:]
   /// The time of the latest event.
@@ -99,6 +101,10 @@ struct ContainerHistory {
         runs[event.service]?[index].signals.isEmpty == false
       else { return }
       runs[event.service]?[index].hasStopEvent = true
+    case "pause": pauses[event.service, default: []].append(.init(start: event.time))
+    case "unpause":
+      guard let last = pauses[event.service]?.indices.last else { return }
+      pauses[event.service]?[last].end = event.time
     case "health_status": healthEvents[event.container, default: []].append(event)
     case "start":
       healthEvents[event.container] = [event]

@@ -18,7 +18,7 @@ package enum HealthPolicy {
   /// HAProxy logs `Server app/app1 is DOWN` twice within a millisecond.
   static let sameAttempt = 0.5
   /// The time within which a server logs the end of the request that raised an error.
-  static let sameRequest = 0.1
+  package static let sameRequest: Double = 0.1
   /// The factor by which the longest gap of a timer may exceed its mean gap.
   static let scheduleTolerance = 1.15
   /// The longest healthy time between two turns to unhealthy of one fault, and between more turns.
@@ -42,7 +42,7 @@ package enum HealthPolicy {
   ///
   /// An error that came every minute needs three silent minutes. Random traffic leaves such a gap
   /// once in twenty.
-  static let quietGaps = 3.0
+  package static let quietGaps: Double = 3
   /// The factor by which a pause or a run must exceed the longest one before it.
   ///
   /// Backoffs grow. After three runs that crashed at 10 s, one of 5 s proves nothing; one of 30 s
@@ -73,7 +73,7 @@ package enum HealthPolicy {
   ///
   /// A retry loop writes up to three ordinary lines for each failure.
   /// `could not send anonymous usage statistics` every 6 s beside a line each second is noise.
-  static let workPerError = 4
+  package static let workPerError: Int = 4
   /// The minimum count of 4xx responses; fewer are a mistyped address or password.
   ///
   /// A load balancer with a wrong check path soon gets more: `"GET /health HTTP/1.0" 404`.
@@ -146,7 +146,7 @@ package enum HealthPolicy {
   /// One `password authentication failed` is over when only checkpoints follow for days.
   package static let longTime = 3600.0
   /// The period of a nightly job.
-  static let day = 86_400.0
+  package static let day: Double = 86_400
   /// How much earlier than the newest fault a failing route or job must have begun to rank below it.
   ///
   /// Somebody who has lived with a failing job for a day is probably asking about the new fault.

@@ -38,7 +38,7 @@ package struct ServiceHealth: Equatable, Sendable {
   /// The root of the incident that the service takes part in.
   package internal(set) var incident: String?
   /// How its trouble follows from that of another service.
-  var link: RootSearch.Link?
+  var link: ServiceLink?
   /// Its state as the origin of a period, where its own timeline shows less.
   @Indirect var statusInPeriod: ServiceStatus?
   /// A fault that a cause proves without a symptom.
@@ -66,7 +66,7 @@ extension ServiceStatus {
   }
 
   /// The state of a service whose trouble begins in another.
-  fileprivate func following(_ link: RootSearch.Link) -> ServiceStatus {
+  fileprivate func following(_ link: ServiceLink) -> ServiceStatus {
     var status = self
     switch link.role {
     case .blocked where !link.isKnown:

@@ -1,23 +1,34 @@
 package import Findings
 
+/// The error of one service that best explains why the work of another fails.
+package struct LeadingLine {
+  let front: String
+  let service: String
+  let text: String
+
+  package init(front: String, service: String, text: String) {
+    (self.front, self.service, self.text) = (front, service, text)
+  }
+}
+
 /// What is failing now: the state of each service by its own timeline.
 package struct ServiceStates {
-  private(set) var services: [String: ServiceHealth] = [:]
+  /// The periods in which work suffered, and the lines that explain those that go on.
+  package typealias Periods = (outages: [Outage], leadingLines: [LeadingLine])
+
+  package private(set) var services: [String: ServiceHealth] = [:]
   /// The services that take part in an incident.
-  private(set) var troubled: [TroubledService] = []
-  let periods: OutagePeriods?
+  package private(set) var troubled: [TroubledService] = []
 
   /// Evaluates the timelines at the end of the evidence, which `now` gives by the engine's clock.
-  package init(_ timelines: [ServiceTimeline], now: Timestamp?, periods: OutagePeriods? = nil) {
-    self.periods = periods
-    let work = periods?.ofWork ?? []
-    var activity = StackActivity(timelines, now: now, outages: work.map(\.outage))
+  package init(_ timelines: [ServiceTimeline], now: Timestamp?, periods: Periods? = nil) {
+    var activity = StackActivity(timelines, now: now, outages: periods?.outages ?? [])
     for timeline in timelines {
       activity.startWaits[timeline.name] = StartWait(of: timeline, in: activity)
       activity.runStarts[timeline.name] = RunStart(of: timeline, in: activity)
     }
-    for period in work {
-      guard let line = period.leadingLine, let front = period.service(period.outage.front),
+    for line in periods?.leadingLines ?? [] {
+      guard let front = timelines.first(where: { service in service.name == line.front }),
         ServiceTable.row(for: Self.facts(of: front, in: activity)).result.state == .failing
       else { continue }
       activity.leadingLines.append(line)

@@ -25,25 +25,25 @@ package struct StackHealth: Equatable, Sendable {
   /// The health of a stack of which nothing is known.
   package init() {}
 
-  /// Groups the services that are or were in trouble into incidents, each with its root.
-  package init(_ states: ServiceStates) {
+  /// A service of an open incident, with the root of that incident.
+  package typealias Member = (service: TroubledService, root: String, link: ServiceLink?)
+
+  /// The health with the open incidents, and with the periods that have ended, the earliest first.
+  package init(_ states: ServiceStates, open: [Incident], ended: [Incident], members: [Member]) {
     services = states.services
-    let periods = states.periods.map { $0.ofWork + $0.ofErrors(states.services) } ?? []
-    var open: [OutageOnset] = []
-    func start(_ period: OutageOnset) -> Int64 { period.outage.first?.nanoseconds ?? .max }
-    for period in periods.sorted(by: { left, right in start(left) < start(right) }) {
-      switch period.outage.status {
-      case .interruption: interruptions.append(RootSearch.incident(of: period))
-      case .ongoing where services[period.outage.front]?.status.state.isTrouble == true:
-        open.append(period)
-      case .ongoing where services[period.outage.front]?.start == .waitingForServer:
-        // Once the server has started, the period is an interruption or a fault.
-        continue
-      case .ongoing, .over:
-        past.insert(contentsOf: period.endedFaults.reversed().map(RootSearch.incident), at: 0)
-      }
+    interruptions = ended.filter { incident in incident.outage?.status == .interruption }
+    past = ended.filter { incident in incident.outage?.status != .interruption }.reversed()
+    incidents = open
+    for (index, incident) in open.enumerated() where incident.outage == nil {
+      if services[incident.root]?.isDown == true { incidents[index].kind = .down }
     }
-    apply(RootSearch(states.troubled, in: open))
+    for (service, root, link) in members {
+      guard let own = services[service.name]?.ownStatus else { continue }
+      let incident = incidents.first { incident in incident.root == root }
+      services[service.name]?.incident = root
+      services[service.name]?.link = link
+      services[service.name]?.statusInPeriod = own.asOrigin(service, of: incident)
+    }
     // A service that has got over its crashes may have another fault now, such as damaged data.
     let recovered = statuses.filter { status in
       guard let service = services[status.name], status.state.isTrouble else {
@@ -84,7 +84,7 @@ package struct StackHealth: Equatable, Sendable {
 
   /// Whether a period has the crashes or the errors from which a service has recovered.
   private func hasPeriod(_ trouble: Incident) -> Bool {
-    let own = past.filter { $0.root == trouble.root }.compactMap(\.outage)
+    let own = past.filter { ($0.affected + [$0.root]).contains(trouble.root) }.compactMap(\.outage)
     return (trouble.kind == .down ? own : outages).contains { outage in
       outage.meets(trouble.since, trouble.until, of: trouble.root)
     }
@@ -135,37 +135,6 @@ package struct StackHealth: Equatable, Sendable {
     service.incident = root
     if root == name, service.provenFault == nil { service.provenFault = fault }
     services[name] = service
-  }
-
-  private mutating func apply(_ search: RootSearch) {
-    incidents = search.incidents
-    for (index, incident) in incidents.enumerated() where incident.outage == nil {
-      if services[incident.root]?.isDown == true { incidents[index].kind = .down }
-    }
-    for service in search.ordered {
-      guard let own = services[service.name]?.ownStatus else { continue }
-      let root = search.root(of: service.name)
-      let incident = incidents.first { incident in incident.root == root }
-      services[service.name]?.incident = root
-      services[service.name]?.link = search.links[service.name]
-      services[service.name]?.statusInPeriod = own.asOrigin(service, of: incident)
-    }
-  }
-}
-
-extension OutageOnset {
-  /// One period that is over for each of its faults.
-  fileprivate var endedFaults: [OutageOnset] {
-    let activity = service(outage.front)?.activity
-    return (outage.parts.isEmpty ? [outage] : outage.parts).map { fault in
-      let route = activity?.routes.first { route in route.text == fault.route }
-      let openFailures = route.flatMap { route in activity?.openFailures(of: route) }
-      var period = self
-      period.outage = fault
-      period.outage.isRouteUntried = fault.status == .ongoing && openFailures != nil
-      period.outage.status = .over
-      return period
-    }
   }
 }
 

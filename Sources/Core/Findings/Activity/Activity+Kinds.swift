@@ -123,11 +123,14 @@ extension Activity {
     package private(set) var redirects = Bursts()
     /// The refusals with 499, whose clients gave up waiting; nil for none.
     package private(set) var abandoned: Bursts?
+    /// The runs of temporary redirects that no page interrupts; nil for none.
+    package private(set) var detours: Bursts?
     /// Nil if the log tells no durations.
     package private(set) var timing: Timing?
     /// Nil if nothing is known about its use.
     package internal(set) var usage: RouteUsage?
 
+    package static let temporaryRedirects: [Int] = [302, 303, 307]
     private static let maxBursts = 8
     private static let maxRuns = maxBursts + Bursts.newestRuns
     /// A route that has more statuses than this answers at random.
@@ -173,6 +176,10 @@ extension Activity {
       case .done where ResponseKind(status: status) == .redirect:
         place.successes = pages
         redirects.add(place, pause: .pageOrSecond, limit: 2)
+        if Self.temporaryRedirects.contains(status) {
+          if case nil = detours { detours = Bursts() }
+          detours?.add(place, spread: spread, pause: .success, limit: Self.maxBursts)
+        }
         successes += 1
       case .done:
         successes += 1
@@ -226,6 +233,10 @@ extension Activity {
       }
       earlier.successes = pages
       redirects.append(later.redirects, after: earlier, pause: .pageOrSecond, limit: 2)
+      if let more = later.detours {
+        detours = detours ?? Bursts()
+        detours?.append(more, after: earlier, pause: .success, limit: Self.maxBursts)
+      }
       successes += later.successes
       pages += later.pages
       for var more in later.responses {
@@ -247,7 +258,9 @@ extension Activity {
       let counts = [successes, pages] + responses.flatMap { [$0.count, $0.sample.line ?? 0] }
       return counts.allSatisfy(\.isPlausibleCount) && timing?.isPlausible != false
         && lastSuccess?.isPlausible != false && usage?.isPlausible != false
-        && [failures, refusals, redirects, abandoned ?? Bursts()].allSatisfy(\.isPlausible)
+        && [failures, refusals, redirects, abandoned, detours].allSatisfy {
+          $0?.isPlausible != false
+        }
     }
   }
 }

@@ -40,6 +40,23 @@ extension Outage {
   /// The whole line; it is shortened only after redaction, so that no cut splits a secret.
   private var errorForHeadline: String? { line?.evidence.text }
 
+  /// What was seen of its root, as a phrase that follows the name.
+  fileprivate var signOfRoot: String? {
+    let isOpen = status == .ongoing
+    switch rootSign {
+    case nil: return nil
+    case .exited(let status):
+      guard !isOpen || kind != .down else { return nil }
+      return "\(isOpen ? "is" : "was") not running: it exited with status \(status)"
+    case .paused: return isOpen ? "is paused" : "was paused"
+    case .cutOff:
+      return "\(isOpen ? "is" : "was") probably cut off from the network: it got no requests, "
+        + "and could not reach its own servers"
+    case .silent: return "\(isOpen ? "does" : "did") not answer the requests of \(front)"
+    case .changed: return "was started or reloaded just as the failures began"
+    }
+  }
+
   /// What a service does while work waits, as a phrase that follows its name.
   package func state(of service: String) -> String {
     let (be, isOpen) = status == .ongoing ? ("is", true) : ("was", false)
@@ -78,6 +95,7 @@ extension Incident {
 
   /// What its period shows of the root, as a phrase that follows the name.
   package func stateOfRoot(in outage: Outage) -> String {
+    if let seen = outage.signOfRoot { return seen }
     let isRestarted = outage.status != .ongoing && outage.restarted.contains(root)
     return switch kind == .failed ? basis : .waited {
     case .ended where isRestarted: "was not running"
@@ -85,7 +103,10 @@ extension Incident {
     case .named where isRestarted: "was unreachable"
     case .named where outage.line?.failureClass?.isAboutPeer == true || !outage.countsRequests:
       "did not respond"
-    case .named: "is named in the errors of its clients"
+    case .named where outage.line?.service == root: outage.newLine(of: root)
+    case .named:
+      "is named in the errors of \(outage.line?.service ?? "its clients")"
+        + (outage.line.map { line in ": " + line.evidence.text } ?? "")
     case .logged: outage.newLine(of: root)
     case .restarted where isRestarted: "probably failed, but the remaining logs do not show why"
     case .restarted: "has just restarted, and no \(outage.unit) has confirmed its recovery yet"

@@ -17,6 +17,18 @@ package struct Outage: Equatable, Sendable {
     case gap
   }
 
+  /// What was seen of its root, beyond the basis of the incident.
+  package enum RootSign: Equatable, Sendable {
+    case exited(Int)
+    case paused
+    /// It neither got requests nor reached its own servers.
+    case cutOff
+    /// It answered no request of the front.
+    case silent
+    /// It was started or reloaded as the failures began.
+    case changed
+  }
+
   /// The slow work of one route or job.
   package struct SlowWork: Equatable, Sendable {
     package var service: String
@@ -43,6 +55,9 @@ package struct Outage: Equatable, Sendable {
   /// The first and the last failure in that log, and their number.
   package var failures: Burst
   package var measure: Measure
+  /// How many of the failed requests got no answer before their clients gave up.
+  package var abandoned: Int = 0
+  package var rootSign: RootSign?
   /// The seconds of each gap in the work; a program that is killed twice has two.
   package var gaps: [Double] = []
   /// In all services, the longest total wait first.
@@ -52,7 +67,7 @@ package struct Outage: Equatable, Sendable {
   package var requests: Int?
   /// The route of the failed requests, if they have only one, and others were served meanwhile.
   package var route: String?
-  /// The 4xx statuses that its requests got on routes that had been served before.
+  /// The 4xx statuses or redirects that its requests got on routes that had been served before.
   package var refusalStatuses: Set<Int> = []
   package var status: Status = .ongoing
   /// How often the fault came, with successful work in between.

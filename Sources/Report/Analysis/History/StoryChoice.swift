@@ -16,6 +16,7 @@ struct StoryChoice {
 
   /// A bundle may have thousands of failing services.
   private static let maxPresent = 12
+  private static let abandonedStatus = 499
   private static let headlineErrorWidth = 160
   private static let maxErrorAfterCause = 80
   /// The causes that say no more than the error itself.
@@ -198,8 +199,9 @@ struct StoryChoice {
         (responses.status < 500) == outage.consistsOfRefusals
           && outage.overlaps(responses.requests.first.time, responses.requests.last.time, within: 0)
       }
+      if outage.abandoned > 0 { counts[Self.abandonedStatus, default: 0] += outage.abandoned }
       if let status = within.first?.status, within.allSatisfy({ $0.status == status }) {
-        counts[status, default: 0] += outage.failures.count
+        counts[status, default: 0] += outage.failures.count - outage.abandoned
       } else {
         for responses in within { counts[responses.status, default: 0] += responses.requests.count }
       }

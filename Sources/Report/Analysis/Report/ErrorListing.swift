@@ -47,7 +47,7 @@ struct ErrorListing {
     let working = timelines.filter { $0.activity.requests > 0 }
     return working.nearestToClientsFirst(by: \.activity.requests).map { service in
       var work = ErrorList.Work(service.name, service.activity)
-      work.failed += service.lostRoutes.map(\.failures.count).reduce(0, +)
+      work.failed += service.refusedPeriods.map(\.failures.count).reduce(0, +)
       work.countedIn = fronts.prefix(Self.maxFronts).first { $0.passesRequests(to: service) }?.name
       if work.countedIn == nil { fronts.append(service) }
       return work

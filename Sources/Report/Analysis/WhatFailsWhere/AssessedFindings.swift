@@ -4,6 +4,7 @@ import Docker
 import Failures
 import Findings
 import Health
+import Incidents
 import Intake
 import Interpretation
 import Places

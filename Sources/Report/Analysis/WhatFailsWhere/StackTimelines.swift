@@ -5,6 +5,7 @@ import Docker
 import Failures
 import Findings
 import Health
+import Incidents
 import Intake
 import Interpretation
 import LogImport
@@ -27,7 +28,7 @@ final class StackTimelines {
   /// The line of its files that each service complains of, and goes on without.
   private(set) var rejected: [String: Place] = [:]
   /// The periods in which work suffered.
-  private(set) var periods: OutagePeriods?
+  private(set) var periods: Periods?
   let now: Timestamp?
 
   let evidence: StackEvidence
@@ -144,8 +145,7 @@ final class StackTimelines {
     for service in MeasuredContainer.all(in: engine) { addLeak(of: service, findings) }
     // Successes may be among the lines that `--grep` leaves out.
     if evidence.selection?.words.isEmpty ?? true {
-      let all = timelines
-      for index in timelines.indices { timelines[index].addIntermittentFailures(among: all) }
+      timelines.addIntermittentFailures()
       periods = outagePeriods(with: stack.deleted, analyzer, addresses)
     }
     for paused in own.filter(\.state.isPaused).prefix(ServicePlaces.maxServices) {
@@ -154,6 +154,11 @@ final class StackTimelines {
     if evidence.selection == nil, let departure = evidence.workspace?.difference?.departure {
       add(departure)
     }
+  }
+
+  /// What is failing now in these timelines, and where it begins.
+  func health(of services: [ServiceTimeline]) -> StackHealth {
+    StackHealth(ServiceStates(services, now: now, periods: periods?.evidence), periods: periods)
   }
 
   private func addStartSigns() {
@@ -171,7 +176,7 @@ final class StackTimelines {
   /// Marks the background errors and finds the outages, in the present and the deleted logs together.
   private func outagePeriods(
     with deleted: DeletedLogs, _ analyzer: LogAnalyzer, _ addresses: ServiceDirectory
-  ) -> OutagePeriods {
+  ) -> Periods {
     var analyses = logs
     var whole = timelines.map { present in
       let joined = deleted.wholeTimeline(of: present) { activity in
@@ -180,43 +185,25 @@ final class StackTimelines {
       if let joined { analyses[present.name] = joined.analysis }
       return joined?.timeline ?? present
     }
-    let read = lineReader(analyses, addresses)
+    let servers = NamedServers(whole, logs: analyses, model: model, addresses: addresses)
+    let read = servers.lineReader
     let background = BackgroundErrors(in: whole, read: read)
     let intended = evidence.workspace?.difference?.intendedStatuses ?? []
     for index in whole.indices.prefix(ServicePlaces.maxServices) {
+      whole[index].isStore = servers.isStore(whole[index].name)
       whole[index].backgroundErrors = background.groups(of: whole[index])
       timelines[index].backgroundErrors = whole[index].backgroundErrors
       if !evidence.history.sightings.isEmpty {
         let name = whole[index].name
         whole[index].diagnoses = evidence.history.diagnoses(of: name, behind: model.reach(of: name))
       }
-      whole[index].addLostRoutes(except: intended)
-      timelines[index].addLostRoutes(except: intended)
+      whole[index].addRefusedPeriods(except: intended)
+      timelines[index].addRefusedPeriods(except: intended)
     }
-    return OutagePeriods(
-      timelines, withDeletedLogs: whole, now: evidence.selection?.end ?? now,
+    return Periods(
+      of: timelines, withDeletedLogs: whole, now: evidence.selection?.end ?? now,
       read: read,
       isIgnored: { id, root in signatures.ignored.covers(id, of: root) })
-  }
-
-  /// Reads lines by the rules of their service, and finds the services that they name.
-  private func lineReader(_ logs: [String: LogAnalysis], _ addresses: ServiceDirectory)
-    -> OutagePeriods.LineReader
-  {
-    { [model] kind, burst, service in
-      guard var symptom = logs[service]?.symptom(of: kind, in: burst) else { return nil }
-      let (text, known) = (symptom.text, symptom.failureClass)
-      let isConnectionError = known?.isAboutPeer == true || known == .tls
-      let hosts = addresses.services(in: text, acceptsBareNames: isConnectionError)
-      // A client library has the name of its server: `redis.exceptions.ResponseError: OOM`.
-      let module = String(text.prefix(while: \.isLetter))
-      let isLibrary = known != nil && text.hasPrefix(module + ".") && logs[module] != nil
-      let servers = known == nil ? [] : model.servers(of: service, raising: text)
-      let ofLibrary = isLibrary ? [module] : servers.count == 1 ? servers : []
-      symptom.peers = (hosts.isEmpty ? ofLibrary : hosts).filter { $0 != service }
-      symptom.mentions = addresses.services(in: kind.text, acceptsBareNames: true)
-      return symptom
-    }
   }
 
   /// Looks the complaints of the present run up in the service's files.
@@ -241,8 +228,7 @@ final class StackTimelines {
 
   /// Adds a silent fault; beside a service that fails openly, it is a mere consequence.
   private func add(_ departure: Difference.Deviation) {
-    let states = StackHealth(ServiceStates(timelines, now: now, periods: periods)).statuses.map(
-      \.state)
+    let states = health(of: timelines).statuses.map(\.state)
     guard Set(states).isDisjoint(with: [.failing, .stopped, .starting]),
       let index = timelines.firstIndex(where: { $0.name == departure.service })
     else { return }

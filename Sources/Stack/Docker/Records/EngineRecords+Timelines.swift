@@ -16,6 +16,7 @@ extension EngineRecords {
       var timeline = ContainerTimeline(container, runs: self.runs(of: container, in: history))
       timeline.earlierRuns = runs.filter { history.destroyed.contains($0.container) }.map(
         \.inTimeline)
+      timeline.pauses = history.pauses[container.service]
       let unhealthy = history.unhealthyPeriods(of: container)
       if timeline.probe != nil, !unhealthy.isEmpty { timeline.unhealthyPeriods = unhealthy }
       return (container.service, timeline)

@@ -31,6 +31,8 @@ package struct Product: Sendable {
   package let family: String?
   /// What the server's own lines have, and its messages lack when a client repeats them: `] FATAL:`.
   package let logMarks: [String]
+  /// Pieces of the errors that its clients raise, in lower case: `psycopg`.
+  private let clientErrors: [String]
   /// Whether settings such as `DB_HOST` can mean it.
   package let isDatabase: Bool
   /// Whether it holds no data or sessions of its clients that a restart could lose.
@@ -61,7 +63,7 @@ package struct Product: Sendable {
     store = products.flatMap(ImageCatalog.builtIn.folders(ofProduct:)).first(where: \.isStore)
     (capabilities, lacks) = (Set(list("capabilities")), Set(list("lacks")))
     (user, programs, family) = (row["user"]?.text, list("programs"), row["family"]?.text)
-    logMarks = list("log-marks")
+    (logMarks, clientErrors) = (list("log-marks"), list("client-errors"))
     (isDatabase, reads) = (row["database"]?.text == "true", list("reads"))
     isStateless = row["stateless"]?.text == "true"
     directives = list("directives")
@@ -81,6 +83,21 @@ extension Product {
   /// The family whose lines an image writes, such as `postgres` for `my-postgres:18`.
   package static func family(ofImage image: String) -> String? {
     all(in: image, atLeast: .similar).lazy.compactMap(\.family).first
+  }
+
+  /// The database, cache or broker that a service runs, by its products or else by the form of its lines.
+  package static func store(among products: Set<String>, writing lines: [String]) -> Product? {
+    let stores = all.filter { product in !product.clientErrors.isEmpty }
+    return stores.first { store in store.products.contains(where: products.contains) }
+      ?? stores.first { store in
+        2 * lines.count { line in store.logMarks.contains(where: line.containsBytes) } > lines.count
+      }
+  }
+
+  /// Whether the error of a client is its answer, by its words or by the products whose rules know it.
+  package func hasAnswered(_ error: String, knownOf raising: Set<String>) -> Bool {
+    products.contains(where: raising.contains)
+      || clientErrors.contains(where: error.lowercased().containsBytes)
   }
 
   private static func all(in image: String, atLeast packaging: ImageCatalog.Packaging) -> [Product]

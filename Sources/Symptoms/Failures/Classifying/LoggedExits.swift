@@ -46,17 +46,6 @@ struct LoggedExits {
   }
 }
 
-extension Activity.Exit {
-  var isCrash: Bool {
-    status != 0 && !ContainerTimeline.signalStatuses.contains(status) && isStopTimeout != true
-  }
-
-  var isRestarting: Bool { text.holds("(restarting)") }
-
-  /// `docker stop` kills a program that ignores SIGTERM, and no restart policy acts on that.
-  var mayBeStopTimeout: Bool { status == 137 && !isRestarting }
-}
-
 extension Activity {
   /// Whether the container has written nothing since it crashed.
   package var endsWithCrash: Bool { finalEnd?.isCrash == true }
@@ -83,7 +72,7 @@ extension Activity {
     return activities.mapValues { activity in
       var stopped = activity
       for (index, end) in activity.ends.enumerated() where end.isCrash && !end.isRestarting {
-        let recreation = activity.ends[..<index].suffix(1).filter { $0.text.holds("recreated") }
+        let recreation = activity.ends[..<index].suffix(1).filter(\.isRecreation)
         let nearby =
           recreation.map { (source: $0.source, line: $0.line) }
           + (end == activity.finalEnd ? stops : [])

@@ -1,12 +1,13 @@
 import Findings
 import Health
+import Incidents
 import Interpretation
 
 /// The routes on which a real client fails or is turned away, whatever the others do.
 ///
 /// A scanner, a wrong password and a missing page are refused too. So only these refusals count: a
-/// write to a path that the site serves, a redirect that a client follows until it gives up, and a
-/// ``LostRoute``.
+/// write to a path that the site serves, a redirect that a client follows until it gives up, and
+/// routes that refuse the clients whom they had served.
 struct FailingRoutes {
   let activity: Activity
   let scans: PathScans
@@ -68,11 +69,11 @@ struct FailingRoutes {
   }
 
   private var lostRoutes: [(symptom: Symptom, line: Evidence?)] {
-    LostRoute.all(in: activity).filter(\.isOpen).map { lost in
-      let line = lost.refusals.lastLine
-      var symptom = Symptom(.refusedRequests, line?.text ?? "", in: lost.requests)
-      symptom.route = RouteFault(.lost, lost.outage(of: "", until: nil).state(of: ""))
-      symptom.route?.refusalStatus = lost.refusals.status
+    let all = RefusedPeriods(in: activity).all(of: "", until: nil, isProbe: \.isProbe)
+    return all.filter { period, _ in period.status == .ongoing }.map { period, line in
+      var symptom = Symptom(.refusedRequests, line?.text ?? "", in: period.failures)
+      symptom.route = RouteFault(.lost, period.state(of: ""))
+      symptom.route?.refusalStatus = period.refusalStatuses.first
       return (symptom, line)
     }
   }

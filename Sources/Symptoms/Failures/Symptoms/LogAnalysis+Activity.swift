@@ -1,5 +1,6 @@
 package import Findings
 package import Health
+import Rules
 
 /// The rules' reading of the kinds of lines that an activity holds.
 extension LogAnalysis {
@@ -13,6 +14,12 @@ extension LogAnalysis {
   package var isProxy: Bool {
     let words = service.name.lowercased().split { !$0.isLetter }.map(String.init)
     return !Self.proxyWords.isDisjoint(with: classifier.products.union(words))
+  }
+
+  /// The products of which a rule knows a line as an error.
+  package func products(raising line: String) -> Set<String> {
+    let rules = classifier.library.index.messageRules(matching: line)
+    return Set(rules.filter { rule in rule.role == .failure }.map(\.product))
   }
 
   package func isReady(_ kind: Activity.Kind) -> Bool { classifier.isReady(kind.text) }

@@ -1,11 +1,11 @@
-import Findings
+package import Findings
 
 /// The routes and jobs of a log that have ever failed; decides whether a period of failures is over.
-struct RouteHistories {
+package struct RouteHistories {
   private let activity: Activity
   private let routes: [RouteHistory]
 
-  init(_ activity: Activity) {
+  package init(_ activity: Activity) {
     self.activity = activity
     let failed = activity.routes.filter { route in !route.failures.kept.isEmpty }
     routes = failed.map { route in RouteHistory(of: route, in: activity) }
@@ -16,8 +16,13 @@ struct RouteHistories {
     routes.filter { route in route.unresolvedFailures == nil }.flatMap(\.resolvedFailures)
   }
 
+  /// The names of those that have not recovered.
+  package var failing: Set<String> {
+    Set(routes.filter { route in route.unresolvedFailures != nil }.map(\.route.text))
+  }
+
   /// Whether the requests that failed have succeeded again, and more of them than by chance.
-  func hasRecovered(from burst: Burst, laterSuccesses later: Int) -> Bool {
+  package func hasRecovered(from burst: Burst, laterSuccesses later: Int) -> Bool {
     let recovered = routes.flatMap(\.resolvedFailures).filter(burst.contains)
     // A route that nobody requests any more shares the recovery of one that failed with it.
     let recoveredAtEnd = recovered.filter { run in
@@ -43,9 +48,21 @@ struct RouteHistories {
   }
 
   /// Whether a route failed and succeeded by turns, as when one of several replicas is broken.
-  func isIntermittent(_ burst: Burst) -> Bool {
+  package func isIntermittent(_ burst: Burst) -> Bool {
     activity.routes.contains { route in
       route.failures.kept.count(where: burst.contains) >= OutagePolicy.minFlaps
+    }
+  }
+}
+
+extension ServiceTimeline {
+  /// Whether it has a series of failed requests or jobs from which it has not recovered.
+  var hasOpenFailures: Bool {
+    let routes = RouteHistories(activity)
+    let bursts = activity.failures.kept + activity.routes.flatMap(\.failures.kept)
+    return bursts.contains { burst in
+      burst.count >= OutagePolicy.minFailures
+        && !routes.hasRecovered(from: burst, laterSuccesses: successes(after: burst.last.record))
     }
   }
 }

@@ -16,7 +16,7 @@ extension SymptomFacts {
     guard !isDamage, !goesOnWithOtherFault else { return false }
     // The outage of another service may have ended, while a route of this one still fails.
     if symptom.kind == .failedRequests, !symptom.isGatewayError, !log.successes.isEmpty,
-      service.failedPeriods.contains(where: { own in own.status == .ongoing })
+      service.hasOpenFailures
     {
       return false
     }

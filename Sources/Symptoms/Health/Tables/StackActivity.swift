@@ -8,7 +8,7 @@ struct StackActivity {
   /// The periods in which work suffered, or still does.
   let outages: [Outage]
   /// For each period whose front fails now, the line that best explains it.
-  var leadingLines: [OutageOnset.Line] = []
+  var leadingLines: [LeadingLine] = []
   /// The services whose start only waits.
   var startWaits: [String: StartWait] = [:]
   /// The services that have not finished starting.

@@ -62,7 +62,7 @@ extension SymptomFacts {
   /// Whether it began with the work that fails now, and best explains that.
   var beganWithOutage: Bool {
     stack.leadingLines.contains { line in
-      line.name == service.name && line.symptom.text == symptom.text
+      line.service == service.name && line.text == symptom.text
     }
   }
 }

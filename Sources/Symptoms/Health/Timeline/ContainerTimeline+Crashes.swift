@@ -8,7 +8,7 @@ extension ContainerTimeline {
   var crashCount: Int { max(restarts, crashes.count) }
 
   /// The runs of this and of earlier containers that ended with an error.
-  var pastCrashes: [Run] {
+  package var pastCrashes: [Run] {
     (earlierRuns + (hasCrashedAfterStartup ? runs : [])).filter(\.isFailure)
   }
 

@@ -57,6 +57,8 @@ package struct ContainerTimeline: Equatable, Sendable, Codable {
   package var runs: [Run] = []
   /// The runs of the containers that this one replaced.
   package var earlierRuns: [Run] = []
+  /// The times in which a container of its service was paused; nil without any.
+  package var pauses: [Run]?
   package var probe: Probe?
   /// When the oldest of the failed probes that the engine keeps ended.
   package var probeFailsSince: Timestamp?

@@ -60,6 +60,9 @@ package struct ServiceTimeline: Equatable, Sendable {
     }
   }
 
+  /// Reads a burst of lines by the rules of its service; nil if they report no failure.
+  package typealias LineReader = (Activity.Kind, Burst, _ service: String) -> Symptom?
+
   /// The name under which compose's own output counts as a log.
   package static let composeName: String = "docker compose"
 
@@ -78,13 +81,15 @@ package struct ServiceTimeline: Equatable, Sendable {
   /// The times of the failures at which earlier reports first found a cause in it or behind it.
   package var diagnoses: [Timestamp] = []
   /// The periods in which it refused most requests of a route that it had served.
-  package var lostRoutes: [Outage] = []
+  package var refusedPeriods: [Outage] = []
   /// The routes of health checks and scrapes.
   package var probeRoutes: Set<String> = []
   /// The error groups that it also logs while the stack works.
   package var backgroundErrors: [ErrorGroup.Key: BackgroundErrors.Reason] = [:]
   /// Whether it mostly passes requests on, so that its failures may be those of another service.
   package var isProxy = false
+  /// Whether it runs a known database, cache or broker.
+  package var isStore: Bool = false
   package var symptoms: [Symptom] = []
   /// Whether the product's API shows that some of its logged errors are over.
   package var hasErrorsEndedByAPI: Bool = false
@@ -120,7 +125,7 @@ package struct ServiceTimeline: Equatable, Sendable {
   package func hasCrashed(at now: Timestamp?) -> Bool { ServiceRuns(self, at: now).hasCrashed }
 
   /// Whether the engine or its API shows that the program runs.
-  var isRunning: Bool { isAPIReady || container?.phase == .running }
+  package var isRunning: Bool { isAPIReady || container?.phase == .running }
 
   /// Whether its API or the engine's health check finds it ready.
   var isProbed: Bool { isAPIReady || container?.probe == .passing }
@@ -131,7 +136,7 @@ package struct ServiceTimeline: Equatable, Sendable {
   }
 
   /// Whether nothing but its log is known, so that the order of the lines stands in for its state.
-  var isLogOnly: Bool { container == nil && !isAPIReady }
+  package var isLogOnly: Bool { container == nil && !isAPIReady }
 
   /// Whether somebody may have chosen its lines, so that single errors count.
   var isExcerpt: Bool { !isRunning && !hasRunForLong }
@@ -170,7 +175,7 @@ package struct ServiceTimeline: Equatable, Sendable {
   }
 
   /// Whether it is a server, by its ports, its requests or its ready line.
-  var acceptsRequests: Bool {
+  package var acceptsRequests: Bool {
     if isServer || declaresPorts || activity.requests > activity.jobs ?? 0 { return true }
     return activity.kinds.contains { kind in
       kind.role == .ready && WorkSign.listening.isIn(kind.text)
@@ -178,7 +183,7 @@ package struct ServiceTimeline: Equatable, Sendable {
   }
 
   /// Whether it exited with status 0 and is not a server.
-  var isFinishedJob: Bool {
+  package var isFinishedJob: Bool {
     container?.hasFinished == true && !isServer && !isMeantToRun && !hasDiedOfError
   }
 
@@ -215,5 +220,5 @@ package struct ServiceTimeline: Equatable, Sendable {
     return max(0, errors.reduce(others) { $0 - $1.count(after: record) })
   }
 
-  func successes(after record: Int) -> Int { log.successes.count { $0.record > record } }
+  package func successes(after record: Int) -> Int { log.successes.count { $0.record > record } }
 }

@@ -137,19 +137,19 @@ package struct Symptom: Equatable, Sendable {
   /// Whether it sums up refusals, of which none marks its route as broken.
   var isMixedRefusals: Bool { kind == .refusedRequests && route == nil }
   var isRaisedInOwnCode: Bool { group?.error.frame != nil && !isAboutPeer }
-  var isSeries: Bool { count >= HealthPolicy.minRepeats }
+  package var isSeries: Bool { count >= HealthPolicy.minRepeats }
 
   /// Whether only its words make it an error, which they also do in `parity error corrected`.
   var isOnlyWorded: Bool { !hasLevel && !isException && failureClass == nil }
 
   /// Whether the reason lies in another service or on the way there.
-  var isAboutPeer: Bool { kind == .failedRequests || failureClass?.isAboutPeer == true }
+  package var isAboutPeer: Bool { kind == .failedRequests || failureClass?.isAboutPeer == true }
 
   /// Whether a server may log it about a client that it rejects.
-  var isAboutClient: Bool { failureClass?.isAboutClient == true && peers.isEmpty }
+  package var isAboutClient: Bool { failureClass?.isAboutClient == true && peers.isEmpty }
 
   /// What the same failure has in common in two logs; a proxy and its upstream word refusals differently.
-  var phrases: Set<UInt64> {
+  package var phrases: Set<UInt64> {
     guard !isAboutPeer else { return [] }
     guard kind != .refusedRequests else { return [Self.phraseOfRefusals] }
     // A code such as `query_wait_timeout` says as much as its words.

@@ -1,5 +1,6 @@
 import Findings
 import Health
+import Incidents
 import Interpretation
 import Rules
 

@@ -1,4 +1,5 @@
 import Findings
+import Incidents
 
 @testable import Health
 
@@ -11,14 +12,13 @@ struct MadeTimeline: Sendable {
     case line(String)
     /// A line that is a symptom, and that the activity counts too.
     case counted(String, Symptom.Level)
-    case request(status: Int)
+    case request(status: Int, route: String = "GET /orders")
     case bad(Symptom)
   }
 
   private var timeline: ServiceTimeline
   private var entries: [(second: Double, entry: Entry)] = []
   private var hasTimes = true
-  private var outage: Outage?
 
   static func time(_ second: Double) -> Timestamp {
     Timestamp(nanoseconds: 1_767_261_600_000_000_000 + Int64(second * 1e9))
@@ -51,21 +51,13 @@ struct MadeTimeline: Sendable {
 
   func needs(_ names: String...) -> MadeTimeline { with { $0.dependencies = Set(names) } }
 
-  /// Makes it the front of a period of failed requests, with which all bad lines of the stack began.
-  ///
-  /// The period of a single `route` has no such lines.
-  func fails(_ span: ClosedRange<Double>, _ status: Outage.Status, route: String? = nil)
-    -> MadeTimeline
-  {
-    var made = logs(.requests(.failedRequests), every: 1, span)
-    let ends = [span.lowerBound, span.upperBound].map {
-      Occurrence(record: 1, line: 1, time: Self.time($0))
-    }
-    made.outage = Outage(
-      front: timeline.name, failures: Burst(first: ends[0], last: ends[1], count: 30))
-    made.outage?.status = status
-    made.outage?.route = route
-    return made
+  /// Makes it the front of a period of failed requests, on a route that had succeeded.
+  func fails(_ span: ClosedRange<Double>, _ status: Outage.Status) -> MadeTimeline {
+    let failing = logs(.request(status: 200), every: 1, span.lowerBound - 20...span.lowerBound - 1)
+      .logs(.requests(.failedRequests), every: 1, span).logs(.request(status: 500), every: 1, span)
+    let later = span.upperBound + 1...span.upperBound + 20
+    guard status == .over else { return failing }
+    return failing.logs(.request(status: 200), every: 1, later).logs(.success, every: 1, later)
   }
 
   /// Adds a route that fails once and then succeeds.
@@ -127,9 +119,10 @@ struct MadeTimeline: Sendable {
           result.addError(text, at: place)
         }
         result.add(Symptom(level, text, first: moment), at: moment)
-      case .request(let status):
+      case .request(let status, let route):
         result.activity.addRequest(
-          status: status, hash: 1, segments: 1, at: place, route: { "GET /orders" },
+          status: status, hash: route == "GET /orders" ? 1 : 2, segments: 1, at: place,
+          route: { route },
           sample: { Evidence(source: "") })
       case .probe: result.log.probes.append(moment)
       case .ready:
@@ -149,23 +142,34 @@ struct MadeTimeline: Sendable {
 
   static func health(_ services: [MadeTimeline], at now: Double) -> StackHealth {
     let timelines = services.map(\.made)
-    var periods = OutagePeriods(
-      timelines, now: time(now), read: { _, _, _ in nil }, isIgnored: { _, _ in false })
-    periods.ofWork = services.compactMap(\.outage).map { outage in
-      var period = OutageOnset(outage, among: [], timelines, periods.read)
-      period.lines = timelines.flatMap { service in
-        service.symptoms.filter { $0.kind == .line && outage.route == nil }.map { symptom in
-          OutageOnset.Line(
-            service: service, symptom: symptom, evidence: Evidence(source: "", text: symptom.text))
-        }
-      }
-      return period
+    let periods = Periods(
+      of: timelines, withDeletedLogs: timelines.map(\.withKinds), now: time(now)
+    ) {
+      kind, _, name in
+      timelines.first { $0.name == name }?.symptoms.first { symptom in symptom.text == kind.text }
+    } isIgnored: { _, _ in
+      false
     }
-    return StackHealth(ServiceStates(timelines, now: time(now), periods: periods))
+    let states = ServiceStates(timelines, now: time(now), periods: periods.evidence)
+    return StackHealth(states, periods: periods)
   }
 }
 
 extension ServiceTimeline {
+  /// The timeline with a kind of line for each of its bad lines, which a period may find new.
+  fileprivate var withKinds: ServiceTimeline {
+    var result = self
+    for (hash, symptom) in symptoms.enumerated() where symptom.kind == .line {
+      for moment in symptom.recent {
+        let place = Occurrence(record: moment.record, line: moment.record, time: moment.time)
+        result.activity.lines.add(.failure, .error, hash: UInt64(hash), at: place) { sample, _ in
+          (sample.excerpt, sample.place) = (Excerpt(message: symptom.text), place)
+        }
+      }
+    }
+    return result
+  }
+
   fileprivate mutating func addLine(_ text: String, at place: Occurrence) {
     activity.lines.add(.other, .ordinary, hash: UInt64(text.count), at: place) { sample, _ in
       (sample.excerpt, sample.place) = (Excerpt(message: text), place)

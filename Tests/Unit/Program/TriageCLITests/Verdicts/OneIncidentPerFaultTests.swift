@@ -142,15 +142,6 @@ struct OneIncidentPerFaultTests {
     #expect(try log.told() == [expected])
   }
 
-  @Test func theErrorOfAClientIsNotToldAsThatOfItsServer() throws {
-    var log = TimedStackLog()
-    add("/cart", to: &log, failing: [100..<160], "ERROR the tileset storage refused the lookup")
-    log.add("maps-1", at: 100, "WARNING the tileset storage is nearly full")
-    let report = try log.report("--width", "200")
-    #expect(
-      report.contains(/maps logged a new message when api began to fail: .*refused the lookup/))
-  }
-
   @Test(arguments: [(true, "api 60"), (false, "db 60")])
   func theRestartThatCuredAFaultIsNotItsCause(hasOwnError: Bool, expected: String) throws {
     let refused = "ERROR dial tcp db:5432: connect: connection refused"

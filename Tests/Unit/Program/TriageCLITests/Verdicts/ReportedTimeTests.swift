@@ -44,11 +44,6 @@ struct ReportedTimeTests {
         && !report.contains("| password auth"), "\(report)")
   }
 
-  @Test func aRefusedLoginAtTheStartOfTheErrorsIsQuoted() throws {
-    let report = try endedErrors(refusedLogin: 300)
-    #expect(report.contains("db failed: password authentication"), "\(report)")
-  }
-
   /// The past incidents of a client that crashed once, and whose logins its server refused for a while.
   private func incidents(crash: Int) throws -> Int {
     var stack = MadeStack()

@@ -12,6 +12,11 @@ struct TimedStackLog {
     lines.append((second, "\(container)  | \(time.dropLast()).000000000Z \(text)\n"))
   }
 
+  /// Compose's own lines have no time.
+  mutating func exit(_ container: String, at second: Int, _ status: String) {
+    lines.append((second, "\(container) exited with code \(status)\n"))
+  }
+
   mutating func request(
     _ path: String = "/items", to container: String = "api-1", at second: Int,
     took seconds: Double = 0.05, status: Int = 200
