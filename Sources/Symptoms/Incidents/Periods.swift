@@ -24,6 +24,11 @@ struct Period {
 
   /// What the episodes of a fault that comes and goes have in common; nil where too little is known.
   var identity: [String]? {
+    // A node that is restarted twice for one repair is missed twice.
+    if root.service.timeline.cluster != nil, !outage.countsRequests, outage.status != .interruption
+    {
+      return [root.service.name, outage.front]
+    }
     let hasOwnError = outage.line?.failureClass?.isAboutPeer != true && root.basis != .ended
     // A service that somebody stops twice has two outages, and one that keeps crashing has one.
     guard outage.status != .interruption,

@@ -21,7 +21,11 @@ extension StackHealth {
           route.text == period.outage.route && activity.openFailures(of: route) != nil
         }
       }
-      ended.append(period.incident.during(period.outage))
+      var incident = period.incident.during(period.outage)
+      // A server that turned the root away has no outage of its own.
+      let witnesses = period.circumstances.lines.filter(\.blamesClient).map(\.name)
+      incident.affected = Set(incident.affected + witnesses).subtracting([incident.root]).sorted()
+      ended.append(incident)
     }
     let links = TroubleLinks(states.troubled, in: open)
     self.init(

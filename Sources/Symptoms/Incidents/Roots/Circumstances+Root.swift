@@ -197,10 +197,11 @@ extension Circumstances {
   private var lastReached: Root {
     let behind = suspects.filter { service in service !== front }
     for service in behind {
-      // The connections that a store loses are those of its clients.
-      let hasError =
+      // The connections that a store loses are those of its clients, and a request that is answered has not failed.
+      let mayFail =
         !service.isProxy && !service.timeline.isStore
-        && lines(of: service).contains(where: isFrequent)
+        && (!service.logsRequests || hasFallenSilent(service))
+      let hasError = mayFail && lines(of: service).contains(where: isFrequent)
       if suffers(service) || hasError { return failing(service) }
       if hasStartedAtEnd(service) { return Root(service: service, basis: .restarted) }
     }

@@ -145,7 +145,8 @@ struct Circumstances {
     }
     return (
       isFrequent(line) ? 1 : 0, symptom.level >= .error || isKnown ? 1 : 0,
-      line.isAboutConnection ? 0 : symptom.isRoutine ? 1 : 2, depth(of: line.service), merit,
+      line.isAboutConnection ? 0 : symptom.isRoutine && !symptom.isException ? 1 : 2,
+      depth(of: line.service), merit,
       symptom.count
     )
   }

@@ -17,7 +17,7 @@ struct NewLine {
   init(_ symptom: Symptom, of service: Service, evidence: Evidence) {
     (self.service, self.symptom, self.evidence) = (service, symptom, evidence)
     let (isUnknown, text) = (symptom.failureClass == nil, symptom.text)
-    let ending = String(text.suffix(Self.endLength))
+    let ending = String(evidence.text.suffix(Self.endLength))
     relaysFailure = isUnknown && !service.isProxy && WorkSign.upstreamError.isIn(ending)
     isAboutConnection =
       symptom.isAboutPeer || relaysFailure || isUnknown && WorkSign.noAnswer.isIn(text)

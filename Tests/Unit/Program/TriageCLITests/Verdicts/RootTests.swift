@@ -48,6 +48,24 @@ struct RootTests {
     #expect(try log.told() == ["\(root) was failed"])
   }
 
+  @Test(arguments: [(500, "rates"), (200, "api")])
+  func aServerErrorInAStructuredLineIsPassedOn(status: Int, root: String) throws {
+    var log = traffic(failingWith: 500)
+    let stack =
+      "Error: Request failed with status code 500"
+      + String(repeating: #"\n    at get (/app/a.js:1:1)"#, count: 5)
+    let error =
+      #"{"type":"Error","message":"Request failed with status code 500","stack":"\#(stack)"}"#
+    for second in 1..<240 {
+      let isFailing = Self.fault.contains(second)
+      if isFailing {
+        log.add("api-1", at: second, #"{"level":50,"err":\#(error),"msg":"request errored"}"#)
+      }
+      log.request("/rate", to: "rates-1", at: second, status: isFailing ? status : 200)
+    }
+    #expect(try log.told() == ["\(root) was failed"])
+  }
+
   @Test(arguments: [(99, "proxy"), (30, "api")])
   func aProxyThatWasReloadedAsTheFailuresBeganIsTheirRoot(reload: Int, root: String) throws {
     var log = traffic(failingWith: 502, reachesAPI: false)
