@@ -7,9 +7,10 @@ package struct Assessment: Equatable, Sendable {
     case faulty, recovered, healthy, unknown
   }
 
-  package var verdict: Verdict
-  /// The verdict in one or two sentences.
-  package var summary: String
+  /// What the incidents, their causes and the other services show.
+  package var judgement: Judgement
+  /// What keeps the verdict from being good, whatever that judgement is.
+  package var doubts: [Doubt] = []
   /// Present causes, the most probable first.
   package var causes: [FoundCause] = []
   package var ruledOut: [RuledOutCause] = []
@@ -26,25 +27,14 @@ package struct Assessment: Equatable, Sendable {
   package var timeline: [TimelineEntry] = []
   /// How the first error or warning relates to the causes.
   package var onset: Onset?
-  /// Whether there is any sign of a fault; an unknown stack may only lack signs that it works.
-  package var isFaultSeen: Bool = true
   /// The state of each service, sorted by name.
   package var services: [ServiceStatus] = []
   /// The ongoing faults, the most important first.
   package var incidents: [Incident] = []
   /// The sentences of the summary that are about no single service or cause.
   package var caveats: [String] = []
-  /// The services whose state the summary tells, where no fault is seen.
-  package var summarized: [String] = []
   /// The services that have not finished starting.
   package var starts: StackStarts = StackStarts()
-  /// Whether only a published port that nothing has opened prevents a good verdict.
-  package var hasUnopenedPort: Bool = false
-  /// What to do about an `UNKNOWN` whose reason is known; it quotes nothing of the input.
-  package var nextStep: String?
-
-  /// Whether something is broken or unexplained.
-  package var isBroken: Bool { verdict == .faulty || verdict == .unknown && isFaultSeen }
 
   /// The remedy of a cause; two incidents with the same cause may each have their own.
   package func remedy(of cause: FoundCause) -> Remedy? {
@@ -61,7 +51,7 @@ package struct Assessment: Equatable, Sendable {
 extension Assessment {
   /// The assessment of a stack whose one fault is known without a diagnosis.
   package init(fault id: String, title: String, explanation: String) {
-    self.init(verdict: .faulty, summary: title + ".")
+    self.init(judgement: Judgement(.faulty, title + "."))
     causes = [FoundCause(id: id, confidence: .confirmed, title: title, explanation: explanation)]
   }
 }

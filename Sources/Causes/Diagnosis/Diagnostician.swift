@@ -21,12 +21,11 @@ package struct Diagnostician {
     let shown = known.filter { $0.link != nil && $0.cause.isAccepted && !isIgnored($0.cause) }
     let incidents = base.health.including(shown.map(\.cause).provenFaults).incidents
     let roots = incidents.prefix(IncidentScope.maxDiagnosed).map(\.root)
-    let lookup = ErrorLookup(base: base)
     let ofErrors = roots.flatMap { root in IncidentError.all(at: root, in: base, known: shown) }
       .flatMap { error in
         sources.flatMap { source in source.candidates(for: error) }
           .filter { candidate in error.isFirst || candidate.link ?? .restatement >= .known }
-          .map { candidate in candidate.explaining(error.line, at: error.root, lookup) }
+          .map { candidate in candidate.explaining(error.line, at: error.root, in: base) }
       }
     let ofStack = sources.flatMap { source in source.candidates(besideIncidentsOf: roots) }.map {
       candidate in
@@ -34,7 +33,7 @@ package struct Diagnostician {
         candidate.cause.incident
         ?? incidents.first { ([$0.root] + $0.affected).contains(candidate.cause.service ?? "") }?
         .root
-      return candidate.explaining(lookup.first(at: root), at: root, lookup)
+      return candidate.explaining(nil, at: root, in: base)
     }
     let choice = CauseChoice(among: known + ofErrors + ofStack, isIgnored: isIgnored)
     return DiagnosisWriter(library: library, base: base, matches: matches).diagnosis(of: choice)
@@ -65,17 +64,20 @@ package struct Diagnostician {
 
 extension Candidate {
   /// The candidate in its incident, with the error that it quotes or else that it was asked about.
-  fileprivate func explaining(_ asked: DecisiveLine?, at root: String?, _ lookup: ErrorLookup)
+  fileprivate func explaining(_ asked: DecisiveLine?, at root: String?, in base: EvidenceBase)
     -> Candidate
   {
     var result = self
     result.cause.incident = root
-    if let quoted = error?.evidence, quoted.line != nil {
-      result.error = lookup.error(at: quoted, of: cause.service ?? root, as: cause.failureClass)
-    } else if let line = asked ?? lookup.first(at: root) {
-      let evidence = [finding].compactMap(\.self).filter { _ in link == .observed }
-      result.error = lookup.isUnrelated(line, to: cause, evidence) ? nil : line
-    }
+    let observed = [finding].compactMap(\.self).filter { link == .observed && $0.kind != .log }
+    result.error =
+      if let quoted = error?.evidence, quoted.line != nil {
+        base.error(at: quoted, of: cause.service ?? root, as: cause.failureClass)
+      } else if asked != nil || root != nil && !base.leadingErrors(at: root).isEmpty {
+        base.error(explainedBy: result.cause, observed, asked: asked)
+      } else {
+        error
+      }
     return result
   }
 }

@@ -18,10 +18,9 @@ struct PeriodCauses {
       incident.outage != nil || incident.kind == .down || incident.sighting != nil
         || ended.allSatisfy(\.isAboutStop)
     }
-    let explained = incidents.map(base.withCollections).map(withCause).filter { incident in
+    let told = incidents.map(base.withCollections).map(withCause).filter { incident in
       !ended.contains { explains($0, incident) }
     }
-    let told = joiningCrashesOfClients(explained)
     let others = ended.withStopsLast.compactMap { cause in
       isConsequence(cause, ofOneOf: ended) ? nil : incident(of: cause, besides: told)
     }
@@ -68,22 +67,6 @@ struct PeriodCauses {
         leads(from: other, to: cause) && !leads(from: cause, to: other)
           && errors.allSatisfy(other.supporting.contains)
       }
-  }
-
-  /// Makes a client's crashes a part of its server's outage, if they lie in it and have its cause.
-  private func joiningCrashesOfClients(_ incidents: [Incident]) -> [Incident] {
-    var joined = incidents
-    for crash in incidents where crash.kind == .down && crash.outage == nil && crash.cause.isTitle {
-      let servers = base.health.services[crash.root]?.status.dependsOn ?? []
-      let outage = joined.firstIndex { other in
-        other.outage != nil && other.cause.id == crash.cause.id && servers.contains(other.root)
-          && other.overlaps(crash.since, nil) && other.overlaps(crash.until, nil)
-      }
-      guard let outage else { continue }
-      joined[outage].affected = (joined[outage].affected + [crash.root]).distinct()
-      joined.removeAll { incident in incident == crash }
-    }
-    return joined
   }
 
   /// Whether the errors of an ended cause belong to known outages, apart from a stray wrong login.

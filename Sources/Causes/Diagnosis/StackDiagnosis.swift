@@ -17,6 +17,8 @@ package struct StackDiagnosis {
   /// The causes that the risks may become, each with the remedy of its file.
   package var preventions: [DiagnosedCause] = []
   package var recovered: [Incident] = []
+  /// The moments of failure around deployments and first starts, which are no faults.
+  package var interruptions: [Incident]
   package var effects: [Effect] = []
   package var timeline: [TimelineEntry] = []
   package var onset: Onset?
@@ -24,6 +26,8 @@ package struct StackDiagnosis {
   package var checks: [CheckCandidate] = []
   /// Whether a stack trace shows where an error arose, although no cause explains it.
   package var isErrorLocated = false
+  /// The message of the first fault's error, if no cause says more.
+  package var unexplainedError: String?
   /// Sentences on what could not be examined, which end the summary.
   package var caveats: [String] = []
   /// The choice of the table, which `--explain` prints.
@@ -33,6 +37,7 @@ package struct StackDiagnosis {
     let health = base.health.including(faults)
     (self.base, services) = (base, health.statuses)
     incidents = health.incidents.map(base.withCollections)
+    interruptions = base.health.interruptions
   }
 
   package var causes: [FoundCause] { entries.map(\.score) }
@@ -47,7 +52,7 @@ package struct StackDiagnosis {
   /// The errors that the causes explain.
   package var explainedErrors: [DecisiveLine] { choice.chosen.compactMap(\.error) }
 
-  package var verdict: Assessment.Verdict { VerdictTable(self).decision.verdict }
+  package var verdict: Assessment.Verdict { VerdictTable(self).judgement.verdict }
 
   /// The command that gathers the most useful missing input, while no cause explains a fault.
   package var wantedEvidence: NextCheck? {
@@ -99,21 +104,14 @@ package struct CheckCandidate {
 extension Assessment {
   /// A diagnosis as a report holds it, with its verdict and without remedies.
   package init(_ diagnosis: StackDiagnosis) {
-    let (verdict, summary, isFaultSeen) = VerdictTable(diagnosis).decision
+    let table = VerdictTable(diagnosis)
     self.init(
-      verdict: verdict, summary: summary, causes: diagnosis.causes, ruledOut: diagnosis.ruledOut,
+      judgement: table.judgement, causes: diagnosis.causes, ruledOut: diagnosis.ruledOut,
       risks: diagnosis.risks, recovered: diagnosis.recovered,
-      interruptions: diagnosis.base.health.interruptions,
+      interruptions: diagnosis.interruptions,
       effects: diagnosis.effects + diagnosis.incidents.prefix(1).compactMap(\.slowWork),
-      timeline: diagnosis.timeline, onset: diagnosis.onset, isFaultSeen: isFaultSeen,
-      services: diagnosis.services,
-      incidents: diagnosis.incidents)
-    caveats = VerdictTable(diagnosis).caveats
-    starts = StackStarts(diagnosis.base.health)
-    guard verdict == .unknown, !isFaultSeen else { return }
-    summarized = VerdictTable(diagnosis).waiting.map(\.name) + starts.unremarkable
-    if !starts.all.isEmpty {
-      nextStep = "Run logtriage again in a moment; logtriage --wait waits for the start to finish."
-    }
+      timeline: diagnosis.timeline, onset: diagnosis.onset, services: diagnosis.services,
+      incidents: diagnosis.incidents, caveats: table.caveats,
+      starts: StackStarts(diagnosis.base.health))
   }
 }

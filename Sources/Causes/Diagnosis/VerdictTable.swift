@@ -1,10 +1,9 @@
-package import Findings
 import Basics
+import Findings
+import Health
 
-/// Folds the states of the services and the causes into the verdict of the stack.
+/// Judges a stack by its incidents and their causes, and then by the states of its other services.
 struct VerdictTable {
-  typealias Decision = (verdict: Assessment.Verdict, summary: String, isFaultSeen: Bool)
-
   private let diagnosis: StackDiagnosis
 
   init(_ diagnosis: StackDiagnosis) { self.diagnosis = diagnosis }
@@ -12,45 +11,57 @@ struct VerdictTable {
   private var base: EvidenceBase { diagnosis.base }
   private var starts: StackStarts { StackStarts(base.health) }
 
-  /// The verdict and its summary; `isFaultSeen` decides the exit status of an unknown stack.
-  var decision: Decision {
-    let row = firstRow
-    let summary = ([row.summary] + diagnosis.caveats).joined(separator: " ")
-    return (row.verdict, summary, row.isFaultSeen)
-  }
-
   /// The result of the first row that applies.
-  private var firstRow: Decision {
+  var judgement: Judgement {
     let accepted = diagnosis.causes.filter(\.isAccepted)
     if !accepted.isEmpty {
       let titles = accepted.prefix(2).map(\.statement).joined(separator: ". Also: ")
-      return (isOnlyWaiting ? .unknown : .faulty, titles + ".", isFaultSeen: true)
+      return fault(isOnlyWaiting ? .unknown : .faulty, titles + ".")
     }
     if has(.failing) || has(.blocked) && !has(.recovering) || has(.stopped) && !base.isStopExpected
       || stackErrors.contains(where: { $0.kind == .container || !diagnosis.causes.isEmpty })
     {
-      return (.faulty, unprovenSummary, isFaultSeen: true)
+      return fault(.faulty, unprovenSummary)
     }
     if has(.suspect, .recovering) || !stackErrors.isEmpty || !diagnosis.causes.isEmpty
       || !NovelErrors(base: base).lines.isEmpty
     {
-      return (.unknown, unprovenSummary, isFaultSeen: true)
+      return fault(.unknown, unprovenSummary)
     }
     if !waiting.isEmpty {
-      let sentences = waiting.map { "\($0.name) \($0.reason)." }
-      return (.unknown, sentences.joined(separator: " "), isFaultSeen: false)
+      return noFault(.unknown, waiting.map { "\($0.name) \($0.reason)." }.joined(separator: " "))
     }
-    if has(.starting) { return (.unknown, starts.sentence, isFaultSeen: false) }
+    if has(.starting) { return noFault(.unknown, starts.sentence) }
     let unread = diagnosis.services.filter { $0.basis == .logUnread }.map(\.name)
     if !unread.isEmpty {
       let subject = Phrase.list(unread, max: 3) + (unread.count == 1 ? " works" : " work")
-      return (.unknown, "No log or health check shows whether \(subject).", isFaultSeen: false)
+      return noFault(.unknown, "No log or health check shows whether \(subject).")
     }
-    if !diagnosis.recovered.isEmpty {
-      return (.recovered, diagnosis.recovered.recoverySummary, isFaultSeen: false)
+    // An incident that is only remembered does not show that the stack works again.
+    let isEndLogged =
+      !base.health.past.isEmpty || diagnosis.recovered.contains { $0.sighting == nil }
+    if !diagnosis.recovered.isEmpty, isEndLogged || has(.healthy, .completed) {
+      return noFault(.recovered, "Nothing is broken now. " + diagnosis.recovered.summary)
     }
-    if has(.healthy, .completed) { return (.healthy, healthySummary, isFaultSeen: false) }
-    return (.unknown, noEvidenceSummary, isFaultSeen: false)
+    if has(.healthy, .completed) { return noFault(.healthy, healthySummary) }
+    return noFault(.unknown, noEvidenceSummary)
+  }
+
+  private func fault(_ verdict: Assessment.Verdict, _ reason: String) -> Judgement {
+    let summary = ([reason] + diagnosis.caveats).joined(separator: " ")
+    guard let error = diagnosis.unexplainedError, !summary.contains(error) else {
+      return Judgement(verdict, summary)
+    }
+    return Judgement(verdict, "\(summary.trimmingBlanks) The error is: \(error)")
+  }
+
+  private func noFault(_ verdict: Assessment.Verdict, _ reason: String) -> Judgement {
+    let summary = ([reason] + diagnosis.caveats).joined(separator: " ")
+    guard verdict == .unknown else { return Judgement(verdict, summary, isFaultSeen: false) }
+    let step = "Run logtriage again in a moment; logtriage --wait waits for the start to finish."
+    return Judgement(
+      verdict, summary, isFaultSeen: false, services: waiting.map(\.name) + starts.unremarkable,
+      nextStep: starts.all.isEmpty ? nil : step)
   }
 
   /// Whether every accepted cause ends by itself, and nothing else is broken.
@@ -80,7 +91,7 @@ struct VerdictTable {
   // MARK: Summaries
 
   /// The first services that are stopped, or else those that start slowly or have exited alone.
-  var waiting: [ServiceStatus] {
+  private var waiting: [ServiceStatus] {
     let state: ServiceStatus.State = has(.stopped) ? .stopped : .starting
     let unremarkable = Set(starts.unremarkable)
     let services = diagnosis.services.filter { service in
@@ -155,45 +166,7 @@ struct VerdictTable {
   }
 }
 
-extension Assessment {
-  /// The part of the evidence that a verdict rests on.
-  package enum Basis: Sendable {
-    /// Some input is lost or damaged.
-    case readableInput
-    /// A filter left lines out.
-    case chosenLines
-  }
-
-  /// Replaces the incidents that are over; they never make a verdict good or bad.
-  package mutating func replaceRecovered(with incidents: [Incident]) {
-    recovered = incidents
-    guard [.healthy, .recovered].contains(verdict), !incidents.isEmpty else { return }
-    verdict = .recovered
-    summary = ([incidents.recoverySummary] + caveats).joined(separator: " ")
-  }
-
-  /// Withdraws a good verdict, which a part of the evidence cannot earn.
-  package mutating func limitVerdict(to basis: Basis) {
-    switch (basis, verdict) {
-    case (_, .faulty), (.readableInput, .unknown): return
-    case (.readableInput, _):
-      summary = "No current fault in what could be read, but input is lost or damaged."
-    case (.chosenLines, _):
-      guard !isFaultSeen else { return }
-      let past = recovered.prefix(2).map(\.cause.text).joined(separator: "; ")
-      summary =
-        (past.isEmpty
-          ? "No fault was found in the filtered lines"
-          : "Resolved in the selected lines: \(past)")
-        + ". Health cannot be determined from filtered logs."
-    }
-    verdict = .unknown
-  }
-}
-
 extension [Incident] {
-  fileprivate var recoverySummary: String { "Nothing is broken now. " + summary }
-
   /// One sentence: the number of incidents with their days, or else the latest faults.
   fileprivate var summary: String {
     let outages = compactMap(\.outage).filter(\.countsRequests)

@@ -59,21 +59,27 @@ package struct TriageConclusion {
     observed.activities = pass.activities
     (observed.errors, observed.otherErrors) = (assessed.ownErrors, assessed.otherErrors)
     observed.failing = Set(health.statuses.filter { $0.state == .failing }.map(\.name))
-    let causes = causes(of: stack, assessed, observed, base)
+    var causes = causes(of: stack, assessed, observed, base)
     // 4: What repairs it?
     var advice = remedies(for: causes, of: stack)
     advice.nextCheck =
       OperatingCauses(stack: observed).openQuestion(in: causes.diagnosis) ?? advice.nextCheck
 
+    let older = PastIncidents(stack).complete(
+      &causes.diagnosis, causes.activity, older: earlier.map(\.incident).filter(stack.deleted.isOld)
+    )
+
     var report = report(of: stack, assessed, causes, advice, observed)
-    report.olderIncidents = earlier.map(\.incident).filter(stack.deleted.isOld)
-    PastIncidents(stack).complete(&report)
+    (report.olderIncidents, report.novelty) = (older, novelty?.summary)
+    report.selection = evidence.selection
+    report.addDeletedLogs(stack.deleted, since: evidence.selection?.since)
+    report.addPastActivity(of: stack)
     report.assessment.notePendingMigrations(
       of: services.filter(\.hasPendingMigrations).map(\.name))
-    report.assessment.noteUnopenedPorts(
-      services.reduce(into: [:]) { ports, service in ports[service.name] = service.unopenedPort })
-    report.novelty = novelty?.summary
-    if let selection = evidence.selection { report.restrict(to: selection) }
+    report.assessment.doubts += [
+      .unopenedPorts(services.reduce(into: [:]) { $0[$1.name] = $1.unopenedPort }),
+      evidence.selection.map { _ in Doubt.filter(showing: report.assessment.recovered) },
+    ].compactMap(\.self)
     var outcome = outcome(report, of: stack, assessed, causes.diagnosis, advice)
     outcome.proposalPlanner = proposalPlanner(for: report.assessment, causes, of: stack)
     outcome.safeguards = safeguards(for: causes, of: stack)
@@ -133,7 +139,6 @@ package struct TriageConclusion {
     report.addRepositories(of: observed, logs: assessed.timelines.logs)
     report.activity = explained.activity
     report.errors = explained.errors
-    report.addErrorToSummary()
     let working = Set(assessment.services.filter { $0.state == .healthy }.map(\.name))
     let minor = report.errors.entries.compactMap(\.code).filter { working.contains($0.service) }
     report.code = (report.code + minor).distinct(by: \.service)

@@ -119,7 +119,7 @@ package struct TriageRun {
     outcome.workspace = evidence.workspace
     if let open = evidence.workspace?.unverifiedRepair, evidence.selection == nil {
       let observation = SanitizedText.line(String(open.prefix(Evidence.maxTextLength)))
-      outcome.report.assessment.withholdRecovery(because: observation)
+      outcome.report.assessment.doubts.append(.unverifiedRepair(observation))
     }
     if let wayBack = evidence.workspace?.wayBack { outcome.report.add(wayBack) }
     outcome.hasLocalFiles = evidence.workspace?.isOfSavedLog == true

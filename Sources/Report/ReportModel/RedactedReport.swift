@@ -234,7 +234,8 @@ class ReportRedaction {
   }
 
   private func redact(_ assessment: inout Assessment) {
-    hide(&assessment.summary)
+    hide(&assessment.judgement.summary)
+    update(&assessment.doubts) { doubt in hide(&doubt.judgement.summary) }
     update(&assessment.causes, redact)
     update(&assessment.services) { service in
       hide(&service.why.text)

@@ -3,7 +3,7 @@ import Diagnosis
 extension TriageReport {
   private static let maxNamedProblems = 3
 
-  /// Notes lost or damaged inputs, and lowers a healthy or recovered verdict to unknown.
+  /// Notes lost or damaged inputs, which rule out a healthy or recovered verdict.
   ///
   /// - Parameter problems: One message for each, as `path: reason`; advice behind `; ` is left out.
   package mutating func markIncomplete(by problems: [String]) {
@@ -14,6 +14,6 @@ extension TriageReport {
     let more = problems.count - named.count
     let list = (named + (more > 0 ? ["and \(more) more"] : [])).joined(separator: "; ")
     notes.insert("Not all input could be read, so a fault may be missed. \(list).", at: 0)
-    assessment.limitVerdict(to: .readableInput)
+    assessment.doubts.append(.damagedInput)
   }
 }

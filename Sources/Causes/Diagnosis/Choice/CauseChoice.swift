@@ -118,11 +118,7 @@ extension Candidate {
     if !isFromPatternFile, consequences.contains(other.cause.id) { return true }
     if other.cause.isLastResort, !cause.isLastResort { return true }
     guard other.cause.isAccepted else { return !isFromPatternFile }
-    let lines = other.complaints
-    let hasOnlySameLines =
-      !lines.isEmpty
-      && lines.allSatisfy { line in line.kind == .log && cause.supporting.contains(line.id) }
-    return hasOnlySameLines || other.ground == .crash
+    return other.ground == .crash
       || error != nil && error?.id == other.error?.id && !other.isBackedByStack
   }
 }

@@ -27,16 +27,15 @@ struct CauseFileSource {
     if scored.isAccepted || !matched.text.findings(file?.repairWhen ?? []).isEmpty {
       candidate.repair = file?.remedy.map { .planned($0, scored, matched.text) }
     }
-    let lookup = ErrorLookup(base: scope.base)
     guard scored.isAccepted else {
-      candidate.error = lookup.error(of: scored, evidence(of: scored))
+      candidate.error = scope.base.error(explainedBy: scored, evidence(of: scored))
       return candidate
     }
     let (ground, strength) = Self.rank(of: candidate, isOpenRepair: file?.isOpenRepair == true)
     (candidate.ground, candidate.link) = (ground, link.map { _ in strength })
     if ground == .openRepair { candidate.consequences = nil }
     candidate.cause.incident = (scored.incident ?? service).map(scope.base.health.root)
-    candidate.error = lookup.error(of: candidate.cause, evidence(of: scored))
+    candidate.error = scope.base.error(explainedBy: candidate.cause, evidence(of: scored))
     return candidate
   }
 

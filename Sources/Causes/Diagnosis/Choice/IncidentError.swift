@@ -42,3 +42,79 @@ extension IncidentError {
     }
   }
 }
+
+extension EvidenceBase {
+  /// The current errors of a service, the first-ranked first.
+  func errors(of service: String) -> [DecisiveLine] {
+    [decisive[service]].compactMap(\.self) + (otherErrors[service] ?? [])
+  }
+
+  /// The first-ranked error of each service of an incident, that of its root first.
+  func leadingErrors(at root: String?) -> [DecisiveLine] {
+    decisive.values.filter { $0.service == root || health.services[$0.service]?.incident == root }
+      .sorted {
+        ($0.service == root ? 0 : 1, $0.service) < ($1.service == root ? 0 : 1, $1.service)
+      }
+  }
+
+  /// The error that a cause explains, whatever its source; nil for a failure without a line.
+  ///
+  /// `asked` is the error for which the cause was proposed, if not the first of its incident.
+  func error(explainedBy cause: FoundCause, _ evidence: [Finding], asked: DecisiveLine? = nil)
+    -> DecisiveLine?
+  {
+    let first = asked ?? cause.incident.flatMap { root in leadingErrors(at: root).first }
+    let isDown = health.services[first?.service ?? ""]?.isDown == true
+    let logged = evidence.filter { finding in
+      finding.kind == .log && finding.severity >= .warning
+        && finding.samples.contains { sample in sample.line != nil && !sample.text.isEmpty }
+    }
+    let ofOneLog = logged.first { $0.service != nil && Set($0.samples.map(\.source)).count == 1 }
+    guard let finding = ofOneLog ?? logged.first else {
+      // Where the engine or an API shows a fault, a service that runs may log something else.
+      let isObserved = evidence.contains { finding in [.api, .container].contains(finding.kind) }
+      return first.flatMap { line in
+        !isObserved || isDown || line.follows != nil || cause.isShown(by: line) ? line : nil
+      }
+    }
+    if let first, !first.isVague {
+      // A client passes on the error that its server has logged.
+      let own = logged.filter { finding in finding.service == first.service }
+      let hasItsClass = first.failureClass != nil && first.failureClass == cause.failureClass
+      if hasItsClass && own.isEmpty
+        || (hasItsClass || isDown) && logged.contains(where: first.matches)
+      {
+        return first
+      }
+    }
+    let sample = ofOneLog?.samples.last ?? finding.samples[0]
+    let ranked = [first].compactMap(\.self) + decisive.keys.sorted().flatMap(errors)
+    guard var line = ranked.first(where: { line in line.matches(finding) }) else {
+      return error(at: sample, of: finding.service ?? cause.incident, as: cause.failureClass)
+    }
+    // A peer may have failed before for another reason, so the last occurrence counts.
+    if line.isVague { line.evidence = sample }
+    return line
+  }
+
+  /// The error at a line of a log.
+  func error(at line: Evidence, of service: String?, as kind: FailureClass?) -> DecisiveLine {
+    let writers = logs.filter { log in log.sources.contains(line.source) }.map(\.service)
+    let writer = writers.count == 1 ? writers[0] : service ?? ServiceTimeline.composeName
+    return decisive.keys.sorted().flatMap(errors).first { $0.evidence.location == line.location }
+      ?? DecisiveLine(service: writer, evidence: line, failureClass: kind)
+  }
+}
+
+extension DecisiveLine {
+  /// Whether a finding is about this error, at whichever of its lines.
+  fileprivate func matches(_ finding: Finding) -> Bool {
+    finding.service == service && signatures.contains(finding.id)
+      || finding.samples.contains { sample in sample.location == evidence.location }
+  }
+
+  /// Whether it only says that something is wrong elsewhere.
+  fileprivate var isVague: Bool {
+    failureClass?.isAboutPeer == true || failureClass == .clusterMembership
+  }
+}

@@ -93,6 +93,11 @@ struct MismatchSource {
   private func support(of mismatch: SettingMismatch) -> Support? {
     guard isConcerned(mismatch) else { return nil }
     let line = base.decisive[mismatch.client]
+    // A doubtful setting of a server explains only what its client has run into.
+    guard
+      mismatch.certainty != .doubtful || !mismatch.kind.isOfAddress
+        || base.health.services[mismatch.client] != nil
+    else { return nil }
     let showing = causes(showing: mismatch).map(\.cause)
     let matchesFailureClass = line?.failureClass.map(mismatch.kind.failureClasses.contains) ?? false
     let hasOtherClass =

@@ -165,8 +165,8 @@ struct RepairWatch {
     guard remedy.author != .rule || seen.hasProgress, [.recovered, .untried].contains(seen.state),
       !now.troubled.isEmpty, areErrorsOld, !hasPresentCause
     else { return assessment }
-    assessment.verdict = .recovered
-    assessment.causes = []
+    assessment.judgement = Judgement(.recovered, assessment.summary)
+    (assessment.doubts, assessment.causes) = ([], [])
     return assessment
   }
 

@@ -59,10 +59,7 @@ extension BundleReading {
   /// Without `setsExitStatus`, as for `--wait`, the exit status stays 0.
   package mutating func withholdRecovery(for status: RepairStatus?, setsExitStatus: Bool = true) {
     guard let status, let open = status.unverified else { return }
-    if !outcome.report.assessment.isBroken {
-      outcome.report.assessment.withholdRecovery(because: open)
-      outcome.report.assessment.isFaultSeen = setsExitStatus
-    }
+    outcome.report.assessment.doubts.append(.unverifiedRepair(open, isFault: setsExitStatus))
     guard status.proof.state == .untried else { return }
     let confirmation =
       "If it works and the log cannot show that, confirm it with logtriage fix --apply."

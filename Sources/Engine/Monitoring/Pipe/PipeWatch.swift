@@ -202,6 +202,6 @@ extension TriageRun.Outcome {
 extension Assessment {
   /// Only the engine tells a deployment from an outage, so the lines of a project state no count.
   mutating func leaveOutagesUncounted() {
-    if verdict == .recovered { summary = "Nothing is broken now." }
+    if verdict == .recovered { judgement.summary = "Nothing is broken now." }
   }
 }

@@ -11,9 +11,7 @@ extension BundleReading {
   @discardableResult
   mutating func lead(with failure: DockerProgram.Failure) -> Bool {
     guard let outage = failure.outage, !outcome.report.assessment.isBroken else { return false }
-    outcome.report.assessment.verdict = .unknown
-    outcome.report.assessment.summary = "\(outage.headline), so no container was examined."
-    outcome.report.assessment.nextStep = outage.advice + "."
+    outcome.report.assessment.doubts.append(.noEngine(outage.headline, advice: outage.advice))
     outcome.report.notes.insert(outage.message, at: 0)
     // What a lone compose file lacks is of no interest before the engine answers.
     outcome.notices = []

@@ -33,14 +33,15 @@ enum AnswerChoice {
     let faults = FaultSelection(report).faults
     let log = UnnamedLog(in: report)
     var answer = Answer(assessment)
-    let isSummary = faults.first?.headline ?? assessment.sentence == assessment.sentence
+    let summary = log.named(in: assessment.sentence)
     answer.faults = faults.map(log.named)
-    answer.headline = answer.faults.first?.headline ?? log.named(in: assessment.sentence)
+    answer.headline = faults.first?.headline ?? summary
     answer.story = StoryChoice(report: report, faults: answer.faults).story
     answer.faults = answer.faults.map { fault in counted(fault, in: answer.story) }
     answer.otherErrors = OtherErrors(report, faults).entries
     let filter = [report.selection?.sentence].compactMap(\.self)
-    let caveats = report.disclosures + (isSummary ? [] : assessment.caveats) + report.notes
+    let caveats =
+      report.disclosures + (answer.headline == summary ? [] : assessment.caveats) + report.notes
     answer.caveats = (filter + caveats).distinct()
     answer.remarks = faults.isEmpty ? withoutFault(report) : beside(faults, report)
     for (index, remark) in answer.remarks.enumerated() {

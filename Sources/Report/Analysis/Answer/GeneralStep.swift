@@ -42,7 +42,7 @@ struct GeneralStep {
   }
 
   private func stepOfNPM(in fault: Fault) -> Answer.Remark? {
-    guard fault.endsWithoutReason else { return nil }
+    guard fault.quotes.first?.givesNoReason == true else { return nil }
     return Self.next("Read what the script printed before that line, or run it by hand.")
   }
 

@@ -72,6 +72,10 @@ struct IncidentFacts {
   var spread: String? {
     let others = ([incident.root] + incident.affected).filter { $0 != subject && $0 != name }
     guard !others.isEmpty else { return nil }
+    if let server = incident.server {
+      return
+        "\(Phrase.list([incident.root] + incident.affected, max: 5)) fail when they use \(server)"
+    }
     let list = Phrase.list(others, max: 5)
     // The nodes of a cluster share one fault, and a service that is to be changed is no victim.
     let isShared = others.contains { statuses[$0].map { $0.state != .blocked } ?? false }

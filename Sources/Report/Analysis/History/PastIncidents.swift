@@ -7,7 +7,7 @@ import Intake
 import ReportModel
 import StackModel
 
-/// Adds to the past incidents of a finished report what was seen during each, and what ended it.
+/// Adds to the past incidents of a diagnosis what was seen during each, and what ended it.
 ///
 /// Their periods and counts stay as the logs show them.
 struct PastIncidents {
@@ -15,9 +15,13 @@ struct PastIncidents {
 
   init(_ stack: ExaminedStack) { self.stack = stack }
 
-  func complete(_ report: inout TriageReport) {
-    var past = report.assessment.recovered.map(withKeptCrash).map(withKeptErrors)
-    let others = report.assessment.interruptions + report.assessment.incidents
+  /// Returns the incidents that are too old to be told, with the remembered ones among them.
+  func complete(_ diagnosis: inout StackDiagnosis, _ activity: ActivityTable, older: [Incident])
+    -> [Incident]
+  {
+    var older = older
+    var past = diagnosis.recovered.map(withKeptCrash).map(withKeptErrors)
+    let others = diagnosis.interruptions + diagnosis.incidents
     for sighting in stack.evidence.history.sightings {
       let index = index(of: sighting, in: past)
       if let index, let next = Incident(nextFault: sighting, in: past[index]) {
@@ -25,12 +29,12 @@ struct PastIncidents {
       } else if let index {
         past[index].take(sighting)
       } else if let incident = Incident(onlyShownBy: sighting),
-        isOver(incident, in: report.assessment), !(past + others).contains(where: incident.isPart)
+        isOver(incident, in: diagnosis), !(past + others).contains(where: incident.isPart)
       {
         if !stack.deleted.isOld(incident) {
           past.append(incident)
-        } else if !report.olderIncidents.contains(where: incident.isPart) {
-          report.olderIncidents.append(incident)
+        } else if !older.contains(where: incident.isPart) {
+          older.append(incident)
         }
       }
     }
@@ -41,28 +45,28 @@ struct PastIncidents {
         }
     }
     past.removeAll(where: deployments.contains)
-    report.assessment.interruptions += deployments
-    report.assessment.interruptions.sort { $0.since?.nanoseconds ?? 0 < $1.since?.nanoseconds ?? 0 }
+    diagnosis.interruptions += deployments
+    diagnosis.interruptions.sort { $0.since?.nanoseconds ?? 0 < $1.since?.nanoseconds ?? 0 }
     // A kept log cannot be cut at the start of a chosen period.
     if let since = stack.evidence.selection?.since, !stack.deleted.containers.isEmpty {
       past.removeAll { incident in incident.until ?? since < since }
     }
-    let onsets = (past + report.assessment.incidents).compactMap(\.since)
+    let onsets = (past + diagnosis.incidents).compactMap(\.since)
     let endings = IncidentEndings(evidence: stack.evidence, onsets: onsets)
     for index in past.indices {
       // A cause in a server may have been repaired in the client that showed it.
       var ofClient = past[index]
       ofClient.root = ofClient.sighting?.service ?? ofClient.root
       past[index].ending =
-        endings.ending(of: past[index], report.activity)
-        ?? endings.ending(of: ofClient, report.activity)
+        endings.ending(of: past[index], activity)
+        ?? endings.ending(of: ofClient, activity)
     }
-    report.assessment.recovered = past
-    report.addDeletedLogs(stack.deleted, since: stack.evidence.selection?.since)
-    report.addPastActivity(of: stack)
-    guard past.contains(where: { incident in incident.sighting != nil }) else { return }
-    past.sort { left, right in left.until?.nanoseconds ?? .max > right.until?.nanoseconds ?? .max }
-    report.assessment.replaceRecovered(with: past)
+    if past.contains(where: { incident in incident.sighting != nil }) {
+      past.sort { left, right in left.until?.nanoseconds ?? .max > right.until?.nanoseconds ?? .max
+      }
+    }
+    diagnosis.recovered = past
+    return older
   }
 
   /// Names the crash behind an otherwise unexplained outage after the engine has forgotten it.
@@ -131,17 +135,17 @@ struct PastIncidents {
         || abs(delay) <= Sighting.tolerance)
   }
 
-  private func isOver(_ incident: Incident, in assessment: Assessment) -> Bool {
+  private func isOver(_ incident: Incident, in diagnosis: StackDiagnosis) -> Bool {
     let root = incident.root
     // Only the responses of a cluster's nodes show that their data agrees again.
     let isUnasked =
       stack.clusterNodes.contains(root) && !stack.product.respondingServices.contains(root)
     guard !isUnasked, !stack.ignored.covers(incident.cause.id, of: root),
-      !assessment.causes.contains(where: { cause in cause.id == incident.cause.id })
+      !diagnosis.causes.contains(where: { cause in cause.id == incident.cause.id })
     else { return false }
-    let state = assessment.services.first { service in service.name == root }?.state ?? .unknown
+    let state = diagnosis.services.first { service in service.name == root }?.state ?? .unknown
     guard state.isTrouble || state == .starting else { return true }
-    let present = assessment.incidents.first { other in other.services.contains(root) }
+    let present = diagnosis.incidents.first { other in other.services.contains(root) }
     let pause = incident.until.flatMap { end in present?.since?.seconds(since: end) }
     return pause ?? 0 > HealthPolicy.longTime || present?.outage != nil && pause ?? 0 > 0
   }

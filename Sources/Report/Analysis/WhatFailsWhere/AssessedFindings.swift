@@ -19,7 +19,7 @@ struct AssessedFindings {
   private(set) var background = FindingSet()
   /// Single errors of services that work.
   private(set) var incidental = FindingSet()
-  /// The decisive line of each service that has one.
+  /// The first-ranked error of each service that has one.
   private(set) var decisive: [String: DecisiveLine] = [:]
   /// The current errors of each service beside that line.
   private(set) var otherErrors: [String: [DecisiveLine]] = [:]
@@ -52,7 +52,6 @@ struct AssessedFindings {
     }
     addWaitsForServers()
     addFailures(places)
-    for incident in health.incidents { addLine(ofServerIn: incident) }
     addIgnoredSettings()
     for (name, service) in health.services.sorted(by: { $0.key < $1.key })
     where service.incident == nil {
@@ -184,7 +183,7 @@ struct AssessedFindings {
       ))
   }
 
-  /// Adds the findings that come from the health table itself, and chooses the decisive lines.
+  /// Adds the findings that come from the health table itself, and ranks the errors of each service.
   private mutating func addFailures(_ places: ServicePlaces) {
     var failures: [String: ServiceFailure] = [:]
     let waiting = health.incidents.filter { $0.outage?.keepsClientsWaiting == true }
@@ -213,25 +212,26 @@ struct AssessedFindings {
         if let reason, finding.values["one-route"] != nil { finding.samples = [reason.line] }
         all.insert(finding)
       }
-      failures[timeline.name] = ServiceFailure(log, statuses: statuses) { group in
+      var failure = ServiceFailure(log, statuses: statuses) { group in
         !timeline.work(failedBy: group).isEmpty
       }
       // The settings of a service that only waits for another are right.
-      let isSearched =
-        service.status.state != .blocked && decisive.count < ServicePlaces.maxServices
+      let isBlocked = service.status.state == .blocked
+      let isSearched = !isBlocked && decisive.count < ServicePlaces.maxServices
       let search = isSearched ? places.search(of: timeline.name) : nil
-      let isFailing = service.status.state == .failing
-      if let search { failures[timeline.name]?.locate(with: search, isFailing: isFailing) }
-      decisive[timeline.name] =
-        failures[timeline.name]?.decisive ?? log.failedRequest(statuses, in: search)
-      otherErrors[timeline.name] = failures[timeline.name]?.otherErrors
-      if let reason, failures[timeline.name]?.status != .current {
-        decisive[timeline.name] = DecisiveLine(service: timeline.name, evidence: reason.line)
-      }
-      if !service.isDown { preferDeparture(of: timeline.name, to: &failures[timeline.name]) }
-      if service.status.state == .blocked, service.status.basis != .guessedLink {
-        decisive[timeline.name]?.follows = service.incident
-      }
+      if let search { failure?.locate(with: search, isFailing: service.status.state == .failing) }
+      let departure = service.isDown ? nil : departure(of: timeline.name, after: failure)
+      // A line that shows why the service behaves differently says more than an old error.
+      let shown = departure ?? (failure?.status == .current ? nil : reason?.line)
+      var line =
+        if let shown {
+          shown.text.isEmpty ? nil : DecisiveLine(service: timeline.name, evidence: shown)
+        } else {
+          failure?.decisive ?? log.failedRequest(statuses, in: search)
+        }
+      if isBlocked, service.status.basis != .guessedLink { line?.follows = service.incident }
+      (decisive[timeline.name], otherErrors[timeline.name]) = (line, failure?.otherErrors)
+      if departure == nil { failures[timeline.name] = failure }
     }
     // One line represents an incident: the root's, or one that states its reason more clearly.
     let groups = Dictionary(grouping: failures.keys.sorted()) {
@@ -248,26 +248,13 @@ struct AssessedFindings {
     }
   }
 
-  /// An old error does not explain why a service behaves differently since a change.
-  private mutating func preferDeparture(of name: String, to failure: inout ServiceFailure?) {
+  /// The line that shows how a service behaves since a change, if its error is older than that.
+  private func departure(of name: String, after failure: ServiceFailure?) -> Evidence? {
     guard let departure = timelines.evidence.workspace?.difference?.departure,
-      departure.service == name,
-      let old = failure, old.status != .current, old.lastTime ?? departure.first < departure.first
-    else { return }
-    failure = nil
-    decisive[name] =
-      departure.line.text.isEmpty ? nil : DecisiveLine(service: name, evidence: departure.line)
-  }
-
-  /// Adds the warning of a working server that has most words of the error of its clients.
-  private mutating func addLine(ofServerIn incident: Incident) {
-    guard let server = incident.server, let log = timelines.logs[server], decisive[server] == nil
-    else { return }
-    let error = Difference.words(in: decisive[incident.root]?.evidence.text ?? "")
-    let shared = log.symptoms.map { Difference.words(in: $0.text).intersection(error).count }
-    let statuses = shared.map { $0 == shared.max() ? SymptomStatus.unconfirmed : .past }
-    guard let line = ServiceFailure(log, statuses: statuses)?.decisive.evidence else { return }
-    decisive[server] = DecisiveLine(service: server, evidence: line)
+      departure.service == name, let failure, failure.status != .current,
+      failure.lastTime ?? departure.first < departure.first
+    else { return nil }
+    return departure.line
   }
 
   private mutating func addIgnoredSettings() {

@@ -55,7 +55,8 @@ extension TriageConclusion {
       health: assessed.health, table: activity,
       code: OwnCode(stack: observed)
     ).list
-    let decisive = QuotedErrors(assessed, diagnosis, errors).lines
+    let decisive = diagnosis.errors.map(errors.readable)
+    diagnosis.unexplainedError = diagnosis.message(of: decisive.first, among: errors)
     // A line that stands for its first occurrence has the trace of that one.
     let first = diagnosis.explainedErrors + assessed.decisive.values
     let code = decisive.compactMap { line in
@@ -66,5 +67,27 @@ extension TriageConclusion {
       findings: findings.all, errors: errors, activity: activity)
     explained.addDetails(of: observed, stack.places)
     return explained
+  }
+}
+
+extension ErrorList {
+  /// The line with its message in place of the JSON object that holds it.
+  fileprivate func readable(_ line: DecisiveLine) -> DecisiveLine {
+    guard line.evidence.hasNestedJSON, let error = entries.group(of: line)?.error, error.type != nil
+    else { return line }
+    var result = line
+    result.evidence.text = error.text
+    return result
+  }
+}
+
+extension StackDiagnosis {
+  /// The message of the first incident's error, unless a cause says more than its class.
+  fileprivate func message(of line: DecisiveLine?, among errors: ErrorList) -> String? {
+    guard causes.first(where: { cause in cause.confidence > .possible })?.isLastResort ?? true,
+      let line, line.service == incidents.first?.root,
+      let group = errors.entries.group(of: line), !group.isWarning
+    else { return nil }
+    return group.error(in: line.evidence).text
   }
 }

@@ -53,13 +53,13 @@ package struct Fault: Sendable {
   }
 
   /// Names the service and the fault.
-  package var headline: String
+  package let headline: String
   /// The services that the block covers.
   package var services: [String]
   /// The cause, if one is at least likely.
-  package var cause: FoundCause?
+  package let cause: FoundCause?
   /// The one error that it is about; nil for a failure without a line.
-  package var error: DecisiveLine?
+  package let error: DecisiveLine?
   /// That error, after the message of the engine or of a check that shows the cause.
   package var quotes: [Quote] = []
   /// The lines of the compose or configuration file that are at fault.
@@ -87,8 +87,10 @@ package struct Fault: Sendable {
   /// What to do where no rule has a fix or a check.
   package var step: Answer.Remark?
 
-  package init(headline: String, services: [String], cause: FoundCause? = nil) {
-    (self.headline, self.services, self.cause) = (headline, services, cause)
+  package init(
+    headline: String, services: [String], cause: FoundCause? = nil, error: DecisiveLine? = nil
+  ) {
+    (self.headline, self.services, self.cause, self.error) = (headline, services, cause, error)
   }
 
   /// The groups that the quotes show.

@@ -57,15 +57,15 @@ package struct UnnamedLog {
     }
   }
 
+  /// The title of a cause is a sentence, which needs no subject before it.
+  package func named(inHeadline headline: String, isTitle: Bool) -> String {
+    guard isTitle, let name, headline.hasPrefix(name + ": ") else { return named(in: headline) }
+    let title = headline.dropFirst(name.count + 2)
+    return title.prefix(1).uppercased() + title.dropFirst()
+  }
+
   package func named(in fault: Fault) -> Fault {
     var result = fault
-    // The title of a cause is a sentence, which needs no subject before it.
-    let title =
-      name.map { name in fault.headline.trimmingPrefix(name + ": ") } ?? fault.headline[...]
-    let isTitle = title.count < fault.headline.count && fault.cause?.isLastResort == false
-    result.headline =
-      isTitle ? title.prefix(1).uppercased() + title.dropFirst() : named(in: fault.headline)
-
     result.facts = fault.facts.map(named(inFact:))
     result.effects = fault.effects.map(named)
     return result

@@ -25,32 +25,13 @@ package struct ServiceFailure: Sendable {
     failsWork: (ErrorGroup) -> Bool = { _ in false }
   ) {
     let entries = Array(zip(analysis.entries, statuses))
-    func lines(_ isWanted: (SymptomStatus) -> Bool) -> [(
-      line: ClassifiedLine, status: SymptomStatus
-    )] {
-      entries.filter { isWanted($1) }.flatMap { entry, status in entry.lines.map { ($0, status) } }
-        .sorted { ($1.0.score, $0.0.first, $0.0.offset) < ($0.0.score, $1.0.first, $1.0.offset) }
-    }
-    let isWorthShowing = { (line: ClassifiedLine) in
-      analysis.hasEnded
-        || !line.isPlain && (analysis.log.ready == nil || line.score >= LineRanking.minScore)
-    }
-    let all = lines(\.isEvidence)
-    // A service that is known to run has written many lines that do not matter.
-    let current = analysis.service.isRunning == true ? lines { $0 == .current }.first : nil
-    let unresolved = lines { $0 == .current || $0 == .unconfirmed }.first
-    guard var best = current ?? all.first(where: { isWorthShowing($0.line) }) ?? unresolved else {
-      return nil
-    }
-    // The error of the failing work goes before any line of a start that went on.
-    let endOfStart = (analysis.log.ready ?? analysis.log.successes.first)?.record ?? 0
-    if !analysis.hasEnded, best.status != .current, best.line.last < endOfStart {
-      let ofWork = all.first { line, status in
-        let isGraver = status == .current || (status == .unconfirmed && best.status == .minor)
-        return isGraver && line.last > endOfStart && line.candidate.level >= .error
-      }
-      best = ofWork ?? best
-    }
+    let all: [RankedLine] = entries.filter { _, status in status.isEvidence }
+      .flatMap { entry, status in entry.lines.map { line in (line, status) } }
+      .sorted { ($1.0.score, $0.0.first, $0.0.offset) < ($0.0.score, $1.0.first, $1.0.offset) }
+    let errors = entries.filter { entry, status in
+      status == .current && entry.symptom.group?.key.isWarning == false && !entry.lines.isEmpty
+    }.map(\.0)
+    guard let best = Self.first(among: all, errors, in: analysis, failsWork) else { return nil }
     // Failing requests say more than a line that only has a suspicious word.
     let failsRequests = entries.contains { entry, status in
       entry.lines.isEmpty && status == .current
@@ -58,19 +39,6 @@ package struct ServiceFailure: Sendable {
     let isOnlyWorded =
       best.line.knownClass == nil && best.line.statedLevel < .warning && !best.line.statesError
     if failsRequests, best.status == .minor, isOnlyWorded { return nil }
-    // A supervisor reports the end of its workers after the exception that ended them.
-    if best.line.onlyReportsEnd {
-      let exception = all.first { line, _ in
-        line.isException && (1...HealthPolicy.shutdownLines).contains(best.line.last - line.last)
-      }
-      best.line = exception?.line ?? best.line
-    }
-    let errors = entries.filter { entry, status in
-      status == .current && entry.symptom.group?.key.isWarning == false && !entry.lines.isEmpty
-    }.map(\.0)
-    if let main = Self.mainError(among: errors, inPlaceOf: best.line, failsWork) {
-      best = (main, .current)
-    }
     var line = analysis.classifier.classified(best.line)
     let ranked = all.map(\.line)
     let earlier =
@@ -86,38 +54,6 @@ package struct ServiceFailure: Sendable {
     (self.analysis, self.line, status) = (analysis, line, best.status)
     self.ranked = ranked
     self.current = errors.map { entry in entry.lines[0] }
-  }
-
-  /// The error of the failing work, or an exception, if the line with the best words says less.
-  private static func mainError(
-    among errors: [LogAnalysis.Entry], inPlaceOf best: ClassifiedLine,
-    _ failsWork: (ErrorGroup) -> Bool
-  ) -> ClassifiedLine? {
-    let own = errors.first { entry in entry.lines[0].first == best.first }?.symptom.group
-    // A known message is a warning only if its program calls it one.
-    let isWarning =
-      best.candidate.errorKey?.isWarning == true && best.knownClass != .wrongCredentials
-      && (best.knownClass == nil || best.statedLevel == .warning)
-    guard best.knownClass ?? .programBug == .programBug || isWarning && best.quality < .knownError
-    else { return nil }
-    let concernsOtherWork = own.map(failsWork) != true && (best.knownClass == nil || isWarning)
-    // An error of the same request may say more, but not one from long before it.
-    let ofWork = errors.first { entry in
-      entry.symptom.group.map { group in
-        concernsOtherWork && failsWork(group) && (isWarning || best.last < group.first.record)
-      } ?? false
-    }
-    let exception = errors.first { entry in
-      guard own?.error.type == nil, let error = entry.symptom.group?.error, error.type != nil else {
-        return false
-      }
-      // A known line is an error of its own, unless it passes this one on.
-      let isNear = entry.lines[0].score > best.score - LineRanking.minScore
-      guard !isWarning, best.knownClass != nil else { return isWarning || isNear }
-      return ErrorIdentity(message: best.messageText)
-        .includes(ErrorIdentity(message: error.message))
-    }
-    return (ofWork ?? exception)?.lines[0]
   }
 
   /// Whether the line is a known message that is not merely about an unreachable peer.

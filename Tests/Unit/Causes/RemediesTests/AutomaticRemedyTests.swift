@@ -97,7 +97,7 @@ struct AutomaticRemedyTests {
   func aFaultWithAnotherCauseIsToldApart(id: String, outcome: RepairProgress.Outcome) {
     var progress = Self.progress(timeout: 60)
     let cause = FoundCause(id: id, confidence: .likely, title: "", explanation: "")
-    let faulty = Assessment(verdict: .faulty, summary: "", causes: [cause])
+    let faulty = Assessment(judgement: Judgement(.faulty, ""), causes: [cause])
     #expect([0.0, 30].map { progress.observe(faulty, after: $0) } == [nil, outcome])
   }
 
@@ -120,7 +120,7 @@ struct AutomaticRemedyTests {
       last: Timestamp(nanoseconds: lastError))
     for index in 0...20 {
       let assessment = Assessment(
-        verdict: verdicts[index % verdicts.count], summary: "", causes: [cause])
+        judgement: Judgement(verdicts[index % verdicts.count], ""), causes: [cause])
       if let outcome = progress.observe(assessment, after: Double(index * 3)) { return outcome }
     }
     return nil
@@ -132,7 +132,7 @@ struct AutomaticRemedyTests {
 
   @Test func theTimeoutIsExtendedForAHealthyStack() {
     var progress = Self.progress(timeout: 10)
-    let healthy = Assessment(verdict: .healthy, summary: "")
+    let healthy = Assessment(judgement: Judgement(.healthy, ""))
     let outcomes = [12.0, 20].map { progress.observe(healthy, after: $0) }
     #expect(outcomes == [nil, .repaired])
   }
@@ -149,7 +149,7 @@ struct AutomaticRemedyTests {
     var cause = FoundCause(
       id: "c/d", confidence: .likely, title: "", explanation: "", last: Timestamp(nanoseconds: 0))
     (cause.service, cause.failureClass) = ("job", .connectionRefused)
-    var faulty = Assessment(verdict: .faulty, summary: "", causes: [cause])
+    var faulty = Assessment(judgement: Judgement(.faulty, ""), causes: [cause])
     faulty.services = [ServiceStatus(name: "job", state: isDown ? .stopped : .failing, reason: "")]
     var progress = Self.progress(timeout: 60)
     #expect(progress.observe(faulty, after: 60) == outcome)
@@ -183,7 +183,7 @@ struct AutomaticRemedyTests {
   @Test(arguments: [(true, RepairProgress.Outcome.repaired), (false, .notShownYet)])
   func silenceProvesNoRepair(showsWork: Bool, outcome: RepairProgress.Outcome) {
     var progress = Self.progress(timeout: 60)
-    let well = Assessment(verdict: .healthy, summary: "")
+    let well = Assessment(judgement: Judgement(.healthy, ""))
     #expect(
       [0.0, 60].map { progress.observe(well, showsWork: showsWork, after: $0) } == [nil, outcome])
   }

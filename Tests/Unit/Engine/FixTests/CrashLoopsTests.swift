@@ -12,7 +12,7 @@ struct CrashLoopsTests {
   private func looping(restarts: [Int], webNeeds: String, opening: Set<String> = ["web"]) throws
     -> [Set<String>]
   {
-    var assessment = Assessment(verdict: .faulty, summary: "")
+    var assessment = Assessment(judgement: Judgement(.faulty, ""))
     assessment.services = [ServiceStatus(name: "db", state: .failing, reason: "")]
     var loops = CrashLoops()
     return try restarts.map { count in

@@ -156,7 +156,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
     """
 
   private var diagnosis: FixDiagnosis {
-    var assessment = Assessment(verdict: works ? .healthy : .faulty, summary: "")
+    var assessment = Assessment(judgement: Judgement(works ? .healthy : .faulty, ""))
     assessment.services = [
       ServiceStatus(
         name: "app", state: works ? .healthy : .failing, reason: "",

@@ -48,7 +48,7 @@ struct FalseRepairTests {
     evidence.clusterNodes = ["node"]
     let planner = ProposalPlanner(
       RemedyPlanner(ProjectText(project, paths: [], readFile: read), evidence: evidence),
-      assessment: Assessment(verdict: .faulty, summary: "", remedies: known))
+      assessment: Assessment(judgement: Judgement(.faulty, ""), remedies: known))
     let answer = ChatAnswer(Array("\(prose)\n--- \(path)\n+++ \(path)\n\(rows)".utf8))
     return try ReviewedAnswer(answer, by: author, planner: planner, tree: nil, secrets: Redactor())
       .remedy

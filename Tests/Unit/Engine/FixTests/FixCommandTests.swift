@@ -38,7 +38,7 @@ struct FixCommandTests {
 
   @Test func aLineBreakInProseStaysInTheComment() {
     let remedy = Remedy(cause: "a/b", title: "x\nrm -rf y", steps: [Remedy.Step("x\nrm -rf y")])
-    let assessment = Assessment(verdict: .faulty, summary: "", remedies: [remedy])
+    let assessment = Assessment(judgement: Judgement(.faulty, ""), remedies: [remedy])
     let script = FixScript(
       FixDiagnosis(assessment: assessment, shown: assessment, redactor: Redactor()))
     #expect(script.text.split(separator: "\n").dropLast().allSatisfy { $0.hasPrefix("#") })
@@ -47,7 +47,7 @@ struct FixCommandTests {
 
   @Test(arguments: [true, false])
   func aStackWithARiskIsNotSaidToNeedNoRepair(hasRisk: Bool) {
-    var assessment = Assessment(verdict: .healthy, summary: "No fault was found.", remedies: [])
+    var assessment = Assessment(judgement: Judgement(.healthy, "No fault was found."), remedies: [])
     assessment.risks = hasRisk ? [Risk(id: "a/b", explanation: "addresses are swapped")] : []
     let script = FixScript(
       FixDiagnosis(assessment: assessment, shown: assessment, redactor: Redactor()))
@@ -67,7 +67,7 @@ struct FixCommandTests {
         "NetworkSettings": {"Ports": {"80/tcp": [{"HostIp": "0.0.0.0", "HostPort": "8080"}]}}}]
       """
     let check = Data("{\(listeners) \"container\": \"a\", \"paths\": {}}".utf8)
-    let well = Assessment(verdict: .healthy, summary: "")
+    let well = Assessment(judgement: Judgement(.healthy, ""))
     let diagnosis = FixDiagnosis(
       assessment: well, shown: well, redactor: Redactor(),
       containers: try ContainerInspection.list(json: Array(inspect.utf8)),

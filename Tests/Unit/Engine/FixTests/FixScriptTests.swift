@@ -29,7 +29,8 @@ struct FixScriptTests {
         id: $0.cause, confidence: .likely, title: "", explanation: "",
         incident: "db")
     }
-    let assessment = Assessment(verdict: .faulty, summary: "", causes: causes, remedies: remedies)
+    let assessment = Assessment(
+      judgement: Judgement(.faulty, ""), causes: causes, remedies: remedies)
     let diagnosis = FixDiagnosis(
       assessment: assessment, shown: assessment, redactor: Redactor(), accepted: accepted,
       consent: consent)

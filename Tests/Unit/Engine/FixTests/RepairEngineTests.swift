@@ -222,7 +222,7 @@ struct RepairEngineTests {
     let cause = FoundCause(
       id: "c/d", confidence: .likely, title: "", explanation: "",
       last: Timestamp(nanoseconds: second * 1_000_000_000), failureClass: .connectionRefused)
-    let faulty = Assessment(verdict: .faulty, summary: "", causes: [cause])
+    let faulty = Assessment(judgement: Judgement(.faulty, ""), causes: [cause])
     #expect(progress.observe(verified: faulty, after: 30) == (isNext ? .otherFault : .repaired))
     #expect(progress.observe(faulty, after: 60) == (isNext ? .otherFault : .notShownYet))
   }

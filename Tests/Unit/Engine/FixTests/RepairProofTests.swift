@@ -22,7 +22,7 @@ struct RepairProofTests {
       [{"Id": "a", "Name": "/app", "Config": {"Cmd": ["\(command)"]},
         "State": {"Status": "\(status)", "Running": \(status == "running"), "Health": \(health)}}]
       """
-    var assessment = Assessment(verdict: state == .failing ? .faulty : .healthy, summary: "")
+    var assessment = Assessment(judgement: Judgement(state == .failing ? .faulty : .healthy, ""))
     assessment.services = [ServiceStatus(name: "app", state: state, reason: "", since: start)]
     var look = FixDiagnosis(assessment: assessment, shown: assessment, redactor: Redactor())
     look.containers = try ContainerInspection.list(json: Array(json.utf8))

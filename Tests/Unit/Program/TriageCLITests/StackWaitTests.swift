@@ -9,7 +9,7 @@ struct StackWaitTests {
   private static func stack(
     _ verdict: Assessment.Verdict, _ state: ServiceStatus.State, _ rule: String = ""
   ) -> Assessment {
-    var assessment = Assessment(verdict: verdict, summary: "")
+    var assessment = Assessment(judgement: Judgement(verdict, ""))
     assessment.services = [ServiceStatus(name: "api", state: state, reason: "", rule: rule)]
     return assessment
   }
@@ -39,7 +39,7 @@ struct StackWaitTests {
     _ stack: Assessment, starting list: WritableKeyPath<StackStarts, [String]>
   ) -> Assessment {
     var assessment = stack
-    assessment.isFaultSeen = stack.verdict == .faulty
+    assessment.judgement = Judgement(stack.verdict, "", isFaultSeen: stack.verdict == .faulty)
     assessment.starts.all = ["api"]
     assessment.starts[keyPath: list] = ["api"]
     return assessment

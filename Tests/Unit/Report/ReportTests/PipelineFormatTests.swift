@@ -50,7 +50,7 @@ struct PipelineFormatTests {
     let report = TriageReport(
       toolVersion: "1", patternsDigest: "p",
       assessment: Assessment(
-        verdict: .faulty, summary: "",
+        judgement: Judgement(.faulty, ""),
         causes: [
           FoundCause(
             id: "c", confidence: .likely, title: "c", explanation: "",

@@ -17,7 +17,7 @@ struct ReportComparisonTests {
     kinds: Set<String> = ["logs"], minutes: Int? = nil,
     settings: [ComparedRun.Setting]? = nil
   ) -> ComparedRun {
-    let assessment = Assessment(verdict: verdict, summary: "", causes: causes.map { cause($0) })
+    let assessment = Assessment(judgement: Judgement(verdict, ""), causes: causes.map { cause($0) })
     let start = Timestamp(rfc3339: "2026-01-01T00:00:00Z")
     let end =
       minutes.map { Timestamp(rfc3339: "2026-01-01T00:\($0 < 10 ? "0" : "")\($0):00Z") } ?? nil

@@ -8,8 +8,7 @@ extension TriageReport {
   static let splitCluster = TriageReport(
     toolVersion: "1.0.0", patternsDigest: "sha256:1f2e3d4c",
     assessment: Assessment(
-      verdict: .faulty,
-      summary: "weaviate: the three nodes are three separate clusters.",
+      judgement: Judgement(.faulty, "weaviate: the three nodes are three separate clusters."),
       causes: [.raftNotJoined],
       ruledOut: [
         RuledOutCause(
@@ -105,7 +104,8 @@ extension TriageReport {
   static let healthy = TriageReport(
     toolVersion: "1.0.0", patternsDigest: "sha256:1f2e3d4c",
     assessment: Assessment(
-      verdict: .healthy, summary: "Nothing is broken: three nodes, one leader, all shards ready."),
+      judgement: Judgement(
+        .healthy, "Nothing is broken: three nodes, one leader, all shards ready.")),
     findings: [
       Finding(
         id: "weaviate/ready", kind: .api, severity: .info, title: "The node is ready",
@@ -125,7 +125,7 @@ extension TriageReport {
     var report = TriageReport(
       toolVersion: "1.0.0", patternsDigest: "sha256:1f2e3d4c",
       assessment: Assessment(
-        verdict: .unknown, summary: "Cannot say: " + text,
+        judgement: Judgement(.unknown, "Cannot say: " + text),
         causes: [
           FoundCause(
             id: "app/" + name, confidence: .possible, title: text,

@@ -24,7 +24,7 @@ extension TriageReport {
     cause.incident = "api"
     cause.error = DecisiveLine(service: "api", evidence: loginFailure).id
     var assessment = Assessment(
-      verdict: .faulty, summary: cause.title + ".", causes: [cause],
+      judgement: Judgement(.faulty, cause.title + "."), causes: [cause],
       remedies: [
         Remedy(
           cause: cause.id, title: "Give api the password of db", danger: "Keep the volume.",

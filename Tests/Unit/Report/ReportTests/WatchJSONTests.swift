@@ -32,7 +32,7 @@ struct WatchJSONTests {
     var redactor: Redactor?
     let cause = FoundCause(
       id: "x/y", confidence: .likely, title: "It is so", explanation: "")
-    let assessment = Assessment(verdict: .faulty, summary: "It is so.", causes: [cause])
+    let assessment = Assessment(judgement: Judgement(.faulty, "It is so."), causes: [cause])
     let diagnosis = WatchDiagnosis(
       assessment, failureSummaries: ["api ends with 3"], isTakenDown: false, time: nil, since: nil,
       &redactor)

@@ -19,7 +19,7 @@ struct WatchScreenTests {
     }
     var redactor: Redactor?
     let assessment = Assessment(
-      verdict: .faulty, summary: String(repeating: "A password is wrong. ", count: 20))
+      judgement: Judgement(.faulty, String(repeating: "A password is wrong. ", count: 20)))
     snapshot.diagnosis = WatchDiagnosis(
       assessment, failureSummaries: ["service-1 ends with 3, 7 times"], isTakenDown: false,
       time: nil,

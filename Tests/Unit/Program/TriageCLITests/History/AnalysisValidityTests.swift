@@ -15,7 +15,7 @@ struct AnalysisValidityTests {
     }
     var incident = Incident(root: "api", since: ends[0].time, until: ends[1].time)
     incident.outage = Outage(front: "api", failures: Burst(first: ends[0], last: ends[1], count: 9))
-    var assessment = Assessment(verdict: verdict, summary: "")
+    var assessment = Assessment(judgement: Judgement(verdict, ""))
     if verdict == .faulty {
       assessment.incidents = [incident]
     } else {

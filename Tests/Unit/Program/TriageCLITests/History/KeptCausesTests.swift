@@ -39,7 +39,7 @@ struct KeptCausesTests {
 
   @Test(arguments: [(Assessment.Verdict.recovered, false), (.faulty, true)])
   func theLinesOfAProjectCountNoOutages(verdict: Assessment.Verdict, isKept: Bool) {
-    var assessment = Assessment(verdict: verdict, summary: "There were 7 outages.")
+    var assessment = Assessment(judgement: Judgement(verdict, "There were 7 outages."))
     assessment.leaveOutagesUncounted()
     #expect(assessment.summary.contains("7") == isKept)
   }

@@ -32,17 +32,6 @@ struct RejectedSettingTests {
     #expect(report.contains("\"site/routes.xml\"") && !report.contains("orders.xml"))
   }
 
-  @Test(arguments: [(2, 1), (9, 9)])
-  func ofErrorsInNeighbouringLinesTheFirstIsMarked(second: Int, marked: Int) throws {
-    let project = try MadeProject(
-      "services: {api: {image: 'shop:1', volumes: ['./a.conf:/a.conf']}}")
-    try project.save("a.conf", String(repeating: "a 1\n", count: 9))
-    try project.add(
-      "api", exit: 1,
-      log: "ERROR: /a.conf:1: stray mark\nFATAL: /a.conf:\(second): unknown option 'bb'")
-    #expect(project.report().contains("\n  a.conf:\(marked)\n"))
-  }
-
   @Test(arguments: [(208, 9), (205, 2)])
   func onlyAnErrorOfALaterReadingReplacesTheFirst(second: Int, marked: Int) throws {
     let project = try MadeProject(

@@ -27,7 +27,7 @@ struct RedactedReportTests {
     return TriageReport(
       toolVersion: "1", patternsDigest: "x",
       assessment: Assessment(
-        verdict: .faulty, summary: text,
+        judgement: Judgement(.faulty, text),
         causes: [
           FoundCause(
             id: "app/x", confidence: .likely, title: text, explanation: text,
