@@ -35,14 +35,14 @@ extension ServiceFailure {
       ?? (line, best.status)
   }
 
-  /// The new error of the last build or run, if a line belongs only to earlier ones.
+  /// The new error of the last build or run, if a line came with several earlier ones.
   ///
   /// A program that tries again closes each failed attempt with the same line, and so does its log.
   private static func ofLastAttempt(
     after old: ClassifiedLine, among all: [RankedLine], in analysis: LogAnalysis
   ) -> RankedLine? {
     guard let closing = all.map(\.line).max(by: { one, other in one.last < other.last }),
-      closing.knownClass == nil, !closing.isException, closing.first > old.first,
+      closing.knownClass == nil, !closing.isException, closing.first > old.first, old.count > 1,
       analysis.log.end.record - closing.last <= maxAttemptRecords,
       case let ends = closing.candidate.recent.map(\.record).filter({ $0 < closing.last }),
       let previous = ends.max(), old.last < previous,
