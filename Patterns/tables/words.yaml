@@ -269,11 +269,13 @@
 - name: keywords/activity
   words: [start, boot, initiali, running, available, port, "http:", "https:"]
 
-# StartBanner: how the words of a start begin, and the words of other things that start
-- name: banner/stems
-  words: [starting, started, restart, version, boot, initiali, launch]
-- name: banner/other-work
-  words: [request, requests, get, post, checkpoint, restartpoint, saving, statement, select, insert, alter, varchar, varying]
+# StartBanner: a verb counts beside a word for a program, beside a version, or with one name alone; a heading counts by itself
+- name: banner/verbs
+  words: [start, starting, started, restarting, booting, booted, launching, initializing, initialising]
+- name: banner/programs
+  words: [app, application, container, daemon, program, script, server, service, worker, node, up, port, pid]
+- name: banner/headings
+  words: [entrypoint, entrypoint.sh, startup]
 
 # LoggedAdvice
 - name: advice/openings

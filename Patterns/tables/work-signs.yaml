@@ -69,13 +69,6 @@
   words: [[shutdown, shutting, shutdownhook, ionshutdownhook, sigterm]]
 - is: shutdown
   words: [[stopping], [gracefully, server, application]]
-# The first line of a script or a program, as opposed to that of one of its tasks.
-- is: programStart
-  words: [[entrypoint, startup]]
-- is: programStart
-  words:
-    - [start, starting, launching, booting]
-    - [script, container, application, app, server, service]
 - is: failedStart
   words:
     - [failed, unable, cannot, could]
@@ -87,6 +80,11 @@
   words: [[uncaught]]
 - is: aborted
   words: [[php], [fatal, parse], [error]]
+# One thread or process of the program has ended, while the rest may go on.
+- is: deadPart
+  words: [[exception], [thread], [in]]
+- is: deadPart
+  words: [[thread, worker, consumer, listener, scheduler], [dead, died, panicked, crashed]]
 - is: retry
   words: [[retry, retrying, retried, again, fallback, falling, instead]]
 # What a start script waits for, and then calls ready.

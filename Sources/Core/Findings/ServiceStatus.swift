@@ -31,6 +31,8 @@ package struct ServiceStatus: Equatable, Sendable {
     case exitedAlone = "exited-alone"
     /// A server has refused every request, perhaps rightly.
     case neverServed = "never-served"
+    /// It runs or serves, but has logged an error that nothing has ended.
+    case loggedErrors = "logged-errors"
     /// Only the period of an incident shows its fault, and no error of its own.
     case inOutage = "in-outage"
     case noSign = "no-sign"

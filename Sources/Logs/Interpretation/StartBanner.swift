@@ -1,25 +1,40 @@
 import Basics
 import BuiltInPatterns
 
-/// The line with which a program announces its own start: `Starting shop version 1`.
+/// The known ways in which a program announces its own start; `Patterns/tables/words.yaml` has the words.
 package enum StartBanner {
-  private static let stems: [String] = BuiltInPatterns.words("banner/stems")
-  private static let otherWork: Set<String> = Set(BuiltInPatterns.words("banner/other-work"))
+  private static let verbs: Set<String> = Set(BuiltInPatterns.words("banner/verbs"))
+  private static let programs: Set<String> = Set(BuiltInPatterns.words("banner/programs"))
+  private static let headings: Set<String> = Set(BuiltInPatterns.words("banner/headings"))
+  /// How many words from its verb each may stand: `Starting the new web server`, `Starting shop 1.4`.
+  private static let reach: (program: Int, version: Int) = (4, 2)
 
-  /// Whether a word of the text announces a start; a name such as `started_at` announces nothing.
+  /// Whether a text is `Starting the server`, `Starting shop`, `shop version 1.4` or a script's heading.
   package static func isIn(_ text: String) -> Bool {
-    let words = self.words(in: text)
-    return words.contains { word in stems.contains(where: word.hasPrefix) && !word.contains("_") }
-      && !isAboutOtherWork(text)
+    let words = text.lowercased().split { character in !character.isAlphanumeric(or: "._/") }
+      .map { word in word.split(separator: ".").joined(separator: ".") }
+    let names = words.filter { word in word.first?.isLetter == true }
+    if names.count <= 2, names.contains(where: verbs.contains) { return true }
+    return words.indices.contains { index in
+      if words[index] == "version" { return words.dropFirst(index + 1).first?.isNumbered == true }
+      guard verbs.contains(words[index]) else { return headings.contains(words[index]) }
+      return words.near(index, reach.program).contains(where: programs.contains)
+        || words.near(index, reach.version).contains(where: \.isVersion)
+    }
   }
+}
 
-  /// Whether what starts is a request, a statement or a checkpoint.
-  package static func isAboutOtherWork(_ text: String) -> Bool {
-    !otherWork.isDisjoint(with: words(in: text))
+extension [String] {
+  fileprivate func near(_ index: Int, _ distance: Int) -> ArraySlice<String> {
+    prefix(index + distance + 1).dropFirst(Swift.max(0, index - distance))
   }
+}
 
-  private static func words(in text: String) -> [String] {
-    text.lowercased().split { character in !character.isLetter && character != "_" }.map(
-      String.init)
+extension String {
+  fileprivate var isNumbered: Bool { trimmingPrefix("v").first?.isNumber == true }
+
+  /// An address has four numbers.
+  fileprivate var isVersion: Bool {
+    isNumbered && (1...2).contains(count { character in character == "." })
   }
 }

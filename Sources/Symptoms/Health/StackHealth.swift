@@ -21,6 +21,8 @@ package struct StackHealth: Equatable, Sendable {
   package private(set) var past: [Incident] = []
   /// The moments of failure around deployments and first starts, which are no faults.
   package private(set) var interruptions: [Incident] = []
+  /// How many periods the user accepts.
+  package var ignoredPeriods: Int = 0
 
   /// The health of a stack of which nothing is known.
   package init() {}

@@ -1,5 +1,5 @@
-package import Findings
-package import Health
+import Findings
+import Health
 
 /// A period with its root.
 struct Period {
@@ -52,31 +52,25 @@ extension Incident {
 }
 
 /// The periods in which the work of a stack suffered, each with its root.
-///
-/// It is a pure function of the activities, the runs and the connections of the services.
-package struct Periods {
+struct Periods {
   private let stack: Stack
   /// As the present containers show them, which alone decide a state.
   private let present: [ServiceTimeline]
   /// In the order of time.
   private(set) var ofWork: [Period] = []
   /// How many the user accepts.
-  package private(set) var ignored: Int = 0
+  private(set) var ignored: Int = 0
 
-  /// The user may accept waiting work by its id and its root.
-  package init(
-    of present: [ServiceTimeline], withDeletedLogs whole: [ServiceTimeline]? = nil, now: Timestamp?,
-    read: @escaping ServiceTimeline.LineReader, isIgnored: (_ id: String, _ root: String) -> Bool
-  ) {
+  init(of present: [ServiceTimeline], in logs: WholeLogs) {
     self.present = present
-    stack = Stack(whole ?? present, now: now, read: read)
+    stack = Stack(logs.services, now: logs.end, read: logs.read)
     let all = explained(stack.periodsOfWork().compactMap(endedWithItsContainer), besides: [])
-    ofWork = all.filter { !$0.outage.isSilent || !isIgnored($0.outage.id, $0.incident.root) }
+    ofWork = all.filter { !$0.outage.isSilent || !logs.isIgnored($0.outage.id, $0.incident.root) }
     ignored = all.count - ofWork.count
   }
 
   /// What the health tables need to know of them.
-  package var evidence: ServiceStates.Periods {
+  var evidence: ServiceStates.Periods {
     let lines = ofWork.compactMap { period in
       period.circumstances.leadingLine.map { line in
         LeadingLine(front: period.outage.front, service: line.name, text: line.symptom.text)

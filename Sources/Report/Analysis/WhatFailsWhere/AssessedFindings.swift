@@ -131,7 +131,7 @@ struct AssessedFindings {
   var ignoredNote: String? {
     let lines = timelines.timelines.flatMap(\.symptoms).filter { $0.isIgnored && !$0.isSummary }
     return ignored.note(
-      findings: all.all.count(where: isIgnored) + (timelines.periods?.ignored ?? 0),
+      findings: all.all.count(where: isIgnored) + health.ignoredPeriods,
       lines: lines.reduce(0) { $0 + $1.count })
   }
 

@@ -27,8 +27,8 @@ final class StackTimelines {
   private(set) var accepted: Set<String> = []
   /// The line of its files that each service complains of, and goes on without.
   private(set) var rejected: [String: Place] = [:]
-  /// The periods in which work suffered.
-  private(set) var periods: Periods?
+  /// Nil where `--grep` leaves lines out.
+  private var wholeLogs: WholeLogs?
   let now: Timestamp?
 
   let evidence: StackEvidence
@@ -146,7 +146,7 @@ final class StackTimelines {
     // Successes may be among the lines that `--grep` leaves out.
     if evidence.selection?.words.isEmpty ?? true {
       timelines.addIntermittentFailures()
-      periods = outagePeriods(with: stack.deleted, analyzer, addresses)
+      wholeLogs = joinedLogs(with: stack.deleted, analyzer, addresses)
     }
     for paused in own.filter(\.state.isPaused).prefix(ServicePlaces.maxServices) {
       addIndirectClients(ofFrozen: paused.service)
@@ -158,7 +158,7 @@ final class StackTimelines {
 
   /// What is failing now in these timelines, and where it begins.
   func health(of services: [ServiceTimeline]) -> StackHealth {
-    StackHealth(ServiceStates(services, now: now, periods: periods?.evidence), periods: periods)
+    StackHealth(of: services, now: now, logs: wholeLogs)
   }
 
   private func addStartSigns() {
@@ -173,10 +173,10 @@ final class StackTimelines {
     }
   }
 
-  /// Marks the background errors and finds the outages, in the present and the deleted logs together.
-  private func outagePeriods(
+  /// Joins the present and the deleted logs, and marks their background errors.
+  private func joinedLogs(
     with deleted: DeletedLogs, _ analyzer: LogAnalyzer, _ addresses: ServiceDirectory
-  ) -> Periods {
+  ) -> WholeLogs {
     var analyses = logs
     var whole = timelines.map { present in
       let joined = deleted.wholeTimeline(of: present) { activity in
@@ -200,10 +200,9 @@ final class StackTimelines {
       whole[index].addRefusedPeriods(except: intended)
       timelines[index].addRefusedPeriods(except: intended)
     }
-    return Periods(
-      of: timelines, withDeletedLogs: whole, now: evidence.selection?.end ?? now,
-      read: read,
-      isIgnored: { id, root in signatures.ignored.covers(id, of: root) })
+    return WholeLogs(whole, end: evidence.selection?.end ?? now, read: read) {
+      [ignored = signatures.ignored] id, root in ignored.covers(id, of: root)
+    }
   }
 
   /// Looks the complaints of the present run up in the service's files.

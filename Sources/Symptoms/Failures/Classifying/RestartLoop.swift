@@ -43,7 +43,7 @@ enum RestartLoop {
   private static func openingLines(of activity: Activity) -> [CandidateLine] {
     activity.lines.kinds(of: [.other]).filter { kind in
       kind.first.place.record <= HealthPolicy.firstRecords && kind.role != .debug
-        && WorkSign.programStart.isIn(kind.text)
+        && StartBanner.isIn(kind.text)
     }.map { kind in CandidateLine(kind, of: activity.lines) }
   }
 
@@ -101,7 +101,7 @@ enum RestartLoop {
   }
 
   private static func isBanner(_ line: CandidateLine) -> Bool {
-    line.first <= HealthPolicy.firstRecords && !line.isSteady && isStartLine(line.messageText)
+    line.first <= HealthPolicy.firstRecords && !line.isSteady && StartBanner.isIn(line.messageText)
   }
 
   /// A record before the last two runs, of which the last may not have reached its error yet.
@@ -114,11 +114,5 @@ enum RestartLoop {
   private static func isSupervisorRestart(_ line: CandidateLine) -> Bool {
     line.count >= HealthPolicy.minLoopStarts && line.messageText.contains("exited: ")
       && line.messageText.contains("not expected")
-  }
-
-  /// Whether a line announces a start, as `Starting shop version 1` does, and not a request.
-  private static func isStartLine(_ text: String) -> Bool {
-    StartBanner.isIn(text)
-      || WorkSign.programStart.isIn(text) && !StartBanner.isAboutOtherWork(text)
   }
 }

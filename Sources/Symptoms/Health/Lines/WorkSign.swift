@@ -28,8 +28,8 @@ package enum WorkSign: String {
   case stopRequest
   /// It is shutting down in an orderly way.
   case shutdown
-  /// A script or a program begins to run.
-  case programStart
+  /// One thread or process of the program has ended, while the rest may go on.
+  case deadPart
   /// A part of the program did not start; something is tried again, or in another way.
   case failedStart, retry
   /// A start script has found its database, cache or broker, whose name precedes `is ready`.

@@ -121,7 +121,7 @@ struct CauseChoiceTests {
     let proof = Finding(id: "f", kind: .api, severity: .error, title: "", subject: .service("api"))
     var (base, service) = (EvidenceBase(findings: FindingSet([proof])), ServiceTimeline("api"))
     service.container = ContainerTimeline(.running)
-    base.health = StackHealth(ServiceStates([service], now: nil))
+    base.health = StackHealth(of: [service], now: nil)
     let diagnosis = Diagnostician(CauseLibrary([cause])).diagnose(
       base, sources: [EchoSource()],
       isIgnored: { isIgnored && $0.id == "x" })

@@ -60,7 +60,7 @@ struct DiagnosticianTests {
       timeline.container?.exitCode = status ?? 0
       return timeline
     }
-    return StackHealth(ServiceStates(timelines, now: nil))
+    return StackHealth(of: timelines, now: nil)
   }
 
   private static func weak() throws -> Cause {

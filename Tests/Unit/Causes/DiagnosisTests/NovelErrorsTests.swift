@@ -19,7 +19,7 @@ struct NovelErrorsTests {
     ]
     var service = ServiceTimeline("a")
     service.container = ContainerTimeline(.running)
-    base.health = StackHealth(ServiceStates([service], now: nil))
+    base.health = StackHealth(of: [service], now: nil)
     return Diagnostician(CauseLibrary([])).assess(base)
   }
 

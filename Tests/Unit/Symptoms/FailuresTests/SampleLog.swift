@@ -83,7 +83,7 @@ struct AnalysedLog {
     var timeline = ServiceTimeline(service)
     (timeline.log, timeline.symptoms) = (analysis.log, analysis.symptoms)
     statuses =
-      StackHealth(ServiceStates([timeline], now: nil)).services[service]?.symptoms.map(\.status)
+      StackHealth(of: [timeline], now: nil).services[service]?.symptoms.map(\.status)
       ?? []
   }
 

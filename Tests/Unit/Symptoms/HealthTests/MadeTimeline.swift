@@ -142,16 +142,12 @@ struct MadeTimeline: Sendable {
 
   static func health(_ services: [MadeTimeline], at now: Double) -> StackHealth {
     let timelines = services.map(\.made)
-    let periods = Periods(
-      of: timelines, withDeletedLogs: timelines.map(\.withKinds), now: time(now)
-    ) {
-      kind, _, name in
+    let logs = WholeLogs(timelines.map(\.withKinds), end: time(now)) { kind, _, name in
       timelines.first { $0.name == name }?.symptoms.first { symptom in symptom.text == kind.text }
     } isIgnored: { _, _ in
       false
     }
-    let states = ServiceStates(timelines, now: time(now), periods: periods.evidence)
-    return StackHealth(states, periods: periods)
+    return StackHealth(of: timelines, now: time(now), logs: logs)
   }
 }
 

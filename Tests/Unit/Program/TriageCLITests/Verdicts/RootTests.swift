@@ -30,7 +30,8 @@ struct RootTests {
   }
 
   @Test(arguments: [
-    ("QueuePool limit of size 5 reached", "api"), ("psycopg2.errors.DiskFull: no room", "db"),
+    ("sqlalchemy.exc.TimeoutError: QueuePool limit of size 5 reached", "api"),
+    ("psycopg2.errors.DiskFull: no room", "db"),
   ])
   func theAnswerOfAStoreLeadsToThatStore(error: String, root: String) throws {
     var log = traffic(failingWith: 500)
