@@ -155,6 +155,23 @@ rules:
       - 'this is expected'
       - 'you can ignore this'
       - '(exit status 0; expected)'
+  # PHP takes null for the missing value, and the page is served. nginx repeats the warning at the level of an error.
+  - role: noise
+    match:
+      - 'PHP Warning:  Undefined array key '
+      - 'PHP Warning:  Undefined variable '
+      - 'FastCGI sent in stderr: {}PHP message: PHP Warning:  Undefined '
+    examples:
+      match:
+        - 'PHP Warning:  Undefined array key "size" in /var/www/cart.php on line 8'
+        - 'PHP Warning:  Undefined variable $total in /var/www/cart.php on line 9'
+        - 'FastCGI sent in stderr: "PHP message: PHP Warning:  Undefined variable $total in /var/www/cart.php on line 9"'
+  # A visitor has mistyped the password that nginx asks for.
+  - role: noise
+    match: 'user {}: password mismatch, client: '
+    examples:
+      match:
+        - 'user "ann": password mismatch, client: 172.20.0.1, server: , request: "GET /staff/ HTTP/1.1"'
   # Scripts remove a container that may not exist. As the last output of a command, this is still its error.
   - role: noise
     match: 'Error response from daemon: No such container: {}'

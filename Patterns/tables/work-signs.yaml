@@ -131,6 +131,8 @@
 # The line is about a background job.
 - is: job
   words: [[job, task, cron, cronjob, scheduled, scheduler, periodic]]
+- is: jobName
+  words: [[nightly, backup, migration, migrate, consumer]]
 # The line is about a client's request.
 - is: request
   words: [[request, requests]]

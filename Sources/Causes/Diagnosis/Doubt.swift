@@ -6,6 +6,7 @@ package struct Doubt: Equatable, Sendable {
   /// The earlier one decides, and those up to `filter` also say more than any other reason for UNKNOWN.
   enum Kind: Comparable {
     case unverifiedRepair, noEngine, filter, pendingMigrations, unopenedPort, damagedInput
+    case openError
   }
 
   let kind: Kind
@@ -58,6 +59,14 @@ package struct Doubt: Equatable, Sendable {
       .unopenedPort, sentences.joined(separator: " "), services: names,
       step: "If \(names.listed(max: 3)) should accept connections, check that the command starts "
         + "the server, and what it waits for after its last log line.")
+  }
+
+  /// Services work, but have logged errors that nothing has ended.
+  package static func openErrors(of services: [ServiceStatus]) -> Doubt? {
+    let logging = services.filter { service in service.basis == .loggedErrors }.prefix(3)
+    guard !logging.isEmpty else { return nil }
+    let sentences = logging.map { service in "\(service.name) \(service.reason)." }
+    return Doubt(.openError, sentences.joined(separator: " "), services: logging.map(\.name))
   }
 
   package static let damagedInput: Doubt = Doubt(

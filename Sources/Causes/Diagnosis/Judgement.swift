@@ -1,3 +1,6 @@
+import Findings
+import Health
+
 /// A verdict with its reason.
 package struct Judgement: Equatable, Sendable {
   package let verdict: Assessment.Verdict
@@ -41,11 +44,19 @@ extension Assessment {
   /// Whether something is broken or unexplained.
   package var isBroken: Bool { deciding.isBroken }
 
+  /// Whether its only trouble is work that failed earlier and has not been tried again.
+  package var isOnlyUntried: Bool {
+    let unsettled = services.filter { $0.state.isTrouble || $0.state == .starting }
+    return judgement.verdict == .unknown && !unsettled.isEmpty
+      && unsettled.allSatisfy { service in service.basis == .onlyOtherWork }
+  }
+
   /// Whether the services work, as far as waiting longer could show.
   package var isWorking: Bool {
     let outlastsWaiting = doubts.contains { doubt in
       doubt.kind == .pendingMigrations || doubt.kind == .unopenedPort
     }
-    return deciding.isGood || judgement.isGood && outlastsWaiting && !isBroken
+    let onlyLogsErrors = doubts.allSatisfy { doubt in doubt.kind == .openError }
+    return judgement.isGood && (onlyLogsErrors || outlastsWaiting && !isBroken)
   }
 }

@@ -78,6 +78,7 @@ package struct TriageConclusion {
       of: services.filter(\.hasPendingMigrations).map(\.name))
     report.assessment.doubts += [
       .unopenedPorts(services.reduce(into: [:]) { $0[$1.name] = $1.unopenedPort }),
+      .openErrors(of: report.assessment.services),
       evidence.selection.map { _ in Doubt.filter(showing: report.assessment.recovered) },
     ].compactMap(\.self)
     var outcome = outcome(report, of: stack, assessed, causes.diagnosis, advice)

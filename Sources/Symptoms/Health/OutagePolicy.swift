@@ -8,6 +8,8 @@ package enum OutagePolicy {
   ///
   /// One broken route among twenty is an outage. One failure in fifty requests is a site's noise.
   package static let maxSuccessesPerFailure: Int = 20
+  /// The most successes of one route or job for each of its failures that is no stray.
+  static let maxOwnSuccessesPerFailure: Int = 100
   /// The longest wait at a first start, during which a database initializes and migrations run.
   package static let maxFirstStart: Double = 300
   /// How far a cause may lie from the failures that it brings.

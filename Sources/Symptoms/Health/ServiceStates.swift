@@ -63,9 +63,9 @@ package struct ServiceStates {
   private static func notes(on facts: ServiceFacts, in state: ServiceStatus.State) -> [String] {
     let timeline = facts.timeline
     var notes: [String] = []
-    if let (symptom, _) = zip(timeline.symptoms, facts.decisions).first(where: {
-      $0.level > .note && $1.rule == SymptomTable.healthCheckRule
-    }) {
+    if let symptom = facts.symptomFacts.first(where: { own in
+      own.symptom.level > .note && !own.symptom.isIgnored && own.isCausedByHealthCheck
+    })?.symptom {
       let advice =
         symptom.betterCheck.map { check in "use \(check)" } ?? "correct the check's command"
       notes.append("logs an error at each health check (\(advice)): \(symptom.text)")
@@ -89,7 +89,7 @@ package struct ServiceStates {
     }
     let requests = timeline.symptoms.filter { $0.kind == .failedRequests || $0.route != nil }
     let openRequests = requests.map { facts(of: $0) }.filter { requests in
-      SymptomTable.decision(for: requests).status.isEvidence
+      SymptomDecision(requests).status.isEvidence
     }
     // Error lines that end with failed requests share the recovery of those requests.
     let all = timeline.symptoms.map { symptom in
@@ -101,7 +101,7 @@ package struct ServiceStates {
         of: symptom, besideRequests: recoveries.contains(.failing) ? .failing : recoveries.first)
     }
     let decisions = all.map { facts in
-      SymptomTable.decision(for: facts.decidingLine(among: all) ?? facts)
+      SymptomDecision(facts.decidingLine(among: all) ?? facts)
     }
     return ServiceFacts(
       timeline: timeline, stack: activity, hasCrashed: hasCrashed, symptomFacts: all,
@@ -110,7 +110,7 @@ package struct ServiceStates {
 }
 
 extension SymptomFacts {
-  /// The exception or other strong evidence that a finding sums up, and whose status it shares.
+  /// The exception or failed job that a finding sums up, and whose status it shares.
   fileprivate func decidingLine(among all: [SymptomFacts]) -> SymptomFacts? {
     guard symptom.isSummary, !symptom.isIgnored, !symptom.isEnded, !isStored else { return nil }
     let lines = all.filter { line in
@@ -119,7 +119,7 @@ extension SymptomFacts {
     }
     if let handled = lines.first(where: \.isHandled) { return handled }
     let open = lines.filter { line in line.recovery != .recovered }
-    guard open.isEmpty else { return open.first { line in line.strongEvidence != nil } }
-    return lines.first { line in line.strongEvidence != nil || line.symptom.isRaisedInOwnCode }
+    guard open.isEmpty else { return open.first { line in line.needsOwnRetry } }
+    return lines.first
   }
 }

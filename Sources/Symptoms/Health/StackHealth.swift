@@ -1,17 +1,6 @@
 import Basics
 package import Findings
 
-/// The status of one symptom, with the name of the row that decided.
-package struct SymptomDecision: Equatable, Sendable {
-  package let status: SymptomStatus
-  package let rule: String
-  /// The row of `RecoveryTable`, if its work succeeds again.
-  package var proof: String?
-
-  /// Whether it only shows that a server has not finished starting.
-  package var awaitsServer: Bool { rule == SymptomTable.serverStartingRule }
-}
-
 /// Where each fault begins, and which services only follow from it.
 package struct StackHealth: Equatable, Sendable {
   package private(set) var services: [String: ServiceHealth] = [:]

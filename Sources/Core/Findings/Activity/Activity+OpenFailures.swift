@@ -16,8 +16,14 @@ extension Activity {
     let ending = route.responses(ending: failures) { last in last.outcome == .failed }
     let lastFailure = Burst(first: failures.last, last: failures.last, count: 1)
     let usual = route.usage?.refusals.first { refusals in
-      guard refusals.beforeFailure >= Self.minUsualAnswers, refusals.sinceFailure > 0,
-        refusals.beforeFailure > route.failures.kept.first?.first.successes ?? 0,
+      let wereUsualAtFirst =
+        refusals.beforeFailure >= Self.minUsualAnswers
+        && refusals.beforeFailure > route.failures.kept.first?.first.successes ?? 0
+      // A route that first created items may refuse more and more duplicates.
+      let haveBecomeUsual =
+        min(refusals.count - refusals.sinceFailure, refusals.sinceFailure)
+        >= 3 * Self.minUsualAnswers
+      guard wereUsualAtFirst || haveBecomeUsual, refusals.sinceFailure > 0,
         // A login or a limit turns a request away before it reaches the code that failed.
         refusals.kind == .otherRefusal || ending?.kind.isGatewayError == true
       else { return false }

@@ -51,7 +51,7 @@ package struct StackWait {
   {
     let services = assessment?.services ?? []
     let starting = services.filter { $0.state == .starting }.map(\.name)
-    let isWorking = assessment?.isWorking == true
+    let isWorking = assessment?.isWorking == true || assessment?.isOnlyUntried == true
     // The first seconds of a run count towards the time for which it has to be healthy.
     let isOnlyYoung =
       !starting.isEmpty && starting == assessment?.starts.young && assessment?.isBroken == false

@@ -224,6 +224,14 @@ struct AnalyzeCommand: Command {
       let sentences = ["the repair of the earlier fault is not verified."] + proof.sentences
       reading.outcome.notices.append(sentences.joined(separator: " "))
     }
+    if timeout != nil, case let assessment = reading.outcome.report.assessment,
+      assessment.isOnlyUntried
+    {
+      // Waiting repeats no work, so `--wait` only warns of it.
+      reading.outcome.notices.append("work that failed earlier has not been tried again.")
+      reading.outcome.report.assessment.judgement = Judgement(
+        .unknown, assessment.summary, isFaultSeen: false)
+    }
     reading.withholdRecovery(for: repair, setsExitStatus: timeout == nil)
     if options.format == .terminal { reading.outcome.report.noteFolder() }
     return reading

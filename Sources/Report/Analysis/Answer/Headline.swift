@@ -78,7 +78,7 @@ struct Headline {
     -> String
   {
     let (name, work) = (status.name, fault.group?.work ?? [])
-    if status.basis == .crashLoop { return "\(name) keeps crashing: " }
+    if status.basis == .crashLoop { return "\(name) \(status.reason.prefix { $0 != ":" }): " }
     if status.basis == .crashed { return "\(name) has crashed: " }
     if work.count == 1, !work[0].isEmpty { return "\(name): \(work[0]) fails with " }
     if log.isFile(name) { return "\(name): " }

@@ -307,8 +307,8 @@ struct AssessedFindings {
     let decisions = health.services[name]?.symptoms ?? []
     let lines = zip(timeline.symptoms, decisions).compactMap { symptom, decision -> String? in
       guard symptom.mayMatter else { return nil }
-      let rows = "[\(decision.rule)]" + (decision.proof.map { proof in " [\(proof)]" } ?? "")
-      return "  \(decision.status.rawValue) \(rows) \(symptom.level), \(symptom.count) x: "
+      return
+        "  \(decision.status.rawValue) [\(decision.rule)] \(symptom.level), \(symptom.count) x: "
         + symptom.text
     }
     return ["\(name): \(status.state.rawValue) [\(status.rule)] \(status.reason)"]

@@ -122,7 +122,7 @@ package struct ReportComparison: Sendable {
 
   /// Whether something is broken or unexplained at the end of the evidence.
   private static func isBroken(_ assessment: Assessment) -> Bool {
-    assessment.verdict == .faulty || assessment.verdict == .unknown
+    assessment.verdict == .faulty || assessment.verdict == .unknown && !assessment.isWorking
   }
 }
 

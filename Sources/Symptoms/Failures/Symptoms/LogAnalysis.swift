@@ -98,7 +98,9 @@ package struct LogAnalysis: Sendable {
     log.endBeforeCrashedRun =
       exits.endBeforeCrashedRun ?? loop.flatMap(RestartLoop.endBeforeLastRuns)
     log.lastLine = (suspects + activity.readyLines).first { $0.last == activity.records }
-      .map { SecretCut.text($0.written.prefix(Evidence.maxTextLength)) }
+      .flatMap { line in line.count == 1 ? line.written : activity.lastSample?.excerpt.words.written
+      }
+      .map { written in SecretCut.text(written.prefix(Evidence.maxTextLength)) }
     let end = RunEnd(records: activity.records, suspects: suspects, crash: service.crash)
     hasMoreThanNoise =
       !activity.readyLines.isEmpty
@@ -238,5 +240,12 @@ package struct LogAnalysis: Sendable {
     symptom.isPeriodic = line.candidate.isSteady
     symptom.betterCheck = NoisyHealthChecks.replacement(forCauseOf: symptom.text)
     return symptom
+  }
+}
+
+extension Activity {
+  /// The last record with its own values; a kind has those of its first.
+  fileprivate var lastSample: LineSample? {
+    (lines.tail + kinds.compactMap(\.latest)).first { sample in sample.place.record == records }
   }
 }

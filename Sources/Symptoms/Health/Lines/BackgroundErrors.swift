@@ -224,10 +224,9 @@ extension SymptomFacts {
     case nil: return false
     case .clientMistake: return true
     case .usualRate:
-      return recovery == .recovered
-        || stack.outages.contains { outage in
-          outage.status == .ongoing && outage.services.contains(service.name)
-        }
+      return stack.outages.contains { outage in
+        outage.status == .ongoing && outage.services.contains(service.name)
+      }
     }
   }
 }

@@ -64,6 +64,8 @@ package enum WorkSign: String {
   case failedAttempt
   /// The other side has closed the connection.
   case hangUp
+  /// The name of a common background job.
+  case jobName
 
   private static let rows: [(sign: String?, lists: [[String]])] =
     BuiltInPatterns.table("work-signs").map { row in

@@ -101,6 +101,6 @@ extension FailureRate {
   /// Whether the failures are the noise of a busy service; any two may be an accident and its retry.
   var isStray: Bool {
     let beyondAccident = failures - (HealthPolicy.minRepeats - 1)
-    return successes > beyondAccident * OutagePolicy.maxSuccessesPerFailure
+    return successes > beyondAccident * OutagePolicy.maxOwnSuccessesPerFailure
   }
 }

@@ -23,7 +23,18 @@ package struct RouteHistory: Sendable {
     guard successesInRow < partialFailure?.successesNeeded ?? 1,
       activity.resumedRefusals(of: route) == nil
     else { return nil }
-    return partialFailure?.failures ?? activity.openFailures(of: route)
+    if let partialFailure { return partialFailure.failures }
+    return activity.openFailures(of: route).flatMap { run in sharesRecovery(run) ? nil : run }
+  }
+
+  /// A gateway's error says nothing about a route, if the others failed then too and work again.
+  private func sharesRecovery(_ failures: Burst) -> Bool {
+    let ending = route.responses(ending: failures) { last in last.outcome == .failed }
+    guard ending?.kind.isGatewayError == true else { return false }
+    let outages = activity.endedOutages(besides: route)
+    return [failures.first, failures.last].allSatisfy { end in
+      outages.contains { outage in outage.contains(Burst(first: end, last: end, count: 1)) }
+    }
   }
 
   /// The same, unless they are one or two accidents of a busy route or of a gateway that serves again.

@@ -229,14 +229,12 @@ package struct WorkHistory: Sendable {
   private func evidence(
     of lines: TaskLines.Series, for task: FailedTask, isRestarted: Bool = false,
     after former: FormerFailures = FormerFailures()
-  ) -> TaskTable.Evidence {
+  ) -> FailedTask.Evidence {
     // The same error at start-up and in a later outage encloses the successes of its own task.
     let ranBeside =
       former.replacedWork?.contains(lines.id) != true
       && (task.errors.map(lines.ran) == true || former.otherWork.contains(lines.id))
-    return TaskTable.evidence(
-      of: TaskTable.Facts(
-        task: task, lines: lines, isRestarted: isRestarted, ranBesideErrors: ranBeside))
+    return task.evidence(of: lines, isRestarted: isRestarted, ranBesideErrors: ranBeside)
   }
 
   /// Whether the errors of a group are rare among the results of their own task.

@@ -28,6 +28,9 @@ struct Reason {
 
   static func crashLoop(_ facts: ServiceFacts) -> Reason {
     let crashes = facts.container?.crashes ?? []
+    if let starts = facts.timeline.log.loopStarts, !facts.hasEvidenceOfCrash {
+      return Reason("keeps starting again: \(starts) starts", since: firstCrash(facts))
+    }
     let restarts = max(facts.restarts, crashes.count - 1)
     let status = crashes.last?.exitCode ?? facts.container?.exitCode
     // A restarted container reports exit status 0.
@@ -152,6 +155,16 @@ struct Reason {
     reason.why.isAboutLine = symptom.kind == .line
     reason.why.failedWork = symptom.kind == .failedRequests ? symptom.count : nil
     return reason
+  }
+
+  static func otherError(_ facts: ServiceFacts) -> Reason {
+    guard let error = facts.otherError else { return Reason("logs errors") }
+    let work = facts.timeline.log.successes.isEmpty ? "runs" : "serves requests"
+    let count = error.group?.count ?? error.count
+    let text = error.text.hasSuffix(".") ? String(error.text.dropLast()) : error.text
+    return Reason(
+      "\(work), but logged an error\(count > 1 ? " \(count) times" : ""): \(text)",
+      since: error.first.time)
   }
 
   static func outage(_ facts: ServiceFacts) -> Reason {

@@ -83,6 +83,8 @@ enum ServiceTable {
     Row(.logUnread, (.unknown, Reason.logUnread)) { facts in
       facts.timeline.isLogUnread && facts.timeline.isRunning && !facts.timeline.isProbed
     },
+    // `ERROR could not save invoice`, among pages that are served.
+    Row(.loggedErrors, (.healthy, Reason.otherError)) { $0.works && $0.otherError != nil },
     // A database logged 16 refused logins, and none since the repair.
     Row("works-again", (.recovered, Reason.recovered)) { $0.works && $0.pastTrouble != nil },
     // The container runs, or the log has `Ready to accept connections`.
@@ -151,6 +153,13 @@ struct ServiceFacts {
 
   var isLooping: Bool { container.map { $0.phase != .exited } ?? (timeline.log.loopStarts != nil) }
 
+  /// Whether an exit, the engine or an error shows that its runs have crashed; starts alone do not.
+  var hasEvidenceOfCrash: Bool {
+    container != nil || timeline.activity.ends.contains { end in end.isCrash || end.isRestarting }
+      || timeline.symptoms.contains { symptom in symptom.mayMatter && symptom.count > 1 }
+      || timeline.log.exitCode != nil
+  }
+
   var restarts: Int { max(container?.restarts ?? 0, (timeline.log.loopStarts ?? 1) - 1) }
 
   /// Whether it does not run; Ctrl-C ends many logs, so there a stop counts only if a client fails.
@@ -183,11 +192,20 @@ struct ServiceFacts {
   /// Whether its errors have stopped, and nothing shows that their work was tried again.
   var hasOnlyOtherWorkSince: Bool {
     guard !has(.current) else { return false }
-    return zip(symptomFacts, decisions).contains { facts, decision in
-      decision.status == .unconfirmed
-        && (facts.strongEvidence != nil || facts.hasOnlyOtherLinesSince
-          || facts.hasOnlyOtherWorkSince || facts.hasOpenRequest || facts.hasRefusedIdleClient)
-    }
+    return decisions.contains { decision in decision.weight == .notTriedAgain }
+  }
+
+  /// The most frequent error line that is no fault by itself, and has not ended.
+  ///
+  /// A finding only sums up such lines, and the line above an exception is a part of that.
+  var otherError: Symptom? {
+    let exceptions = timeline.symptoms.filter(\.hasTrace)
+    return zip(timeline.symptoms, decisions).filter { symptom, decision in
+      decision.weight == .otherError && !symptom.isSummary
+        && !exceptions.contains { exception in
+          exception.count == symptom.count && exception.last.record == symptom.last.record + 1
+        }
+    }.map(\.0).max { left, right in left.count < right.count }
   }
 
   /// Whether work fails, the program ends in an exception, or it runs and logs severe errors.
@@ -204,7 +222,8 @@ struct ServiceFacts {
       let isSevere =
         symptom.count >= HealthPolicy.minRepeats || facts.isFatal
         || symptom.rejectsSetting
-      if facts.strongEvidence != nil || facts.hasOpenRequest { return true }
+      if facts.needsOwnRetry || facts.hasOpenRequest { return true }
+      if timeline.isRunning, facts.endsLogWithTrace { return true }
       return symptom.kind != .line || isSevere && timeline.isRunning || facts.failsEachDay
         || seemsToHaveDied(of: facts)
     }

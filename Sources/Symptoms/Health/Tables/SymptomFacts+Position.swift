@@ -116,14 +116,22 @@ extension SymptomFacts {
       >= HealthPolicy.longSeries
   }
 
-  /// Whether the last thing that a server did ended in an exception.
-  var endsLastWork: Bool {
-    guard isError, symptom.isException, !symptom.isRoutine, isWithoutWorkSince, !isBeforePeerReady
+  /// Whether the log ends in its traceback, and nothing has been served since.
+  var endsLogWithTrace: Bool {
+    guard isError, symptom.hasTrace, !symptom.isRoutine, isWithoutWorkSince,
+      !service.isHangUp(symptom)
     else { return false }
-    // A running server may log no success, so one exception of a library may be one mistyped address.
-    let isFreshBug =
-      (symptom.count > 1 || symptom.isRaisedInOwnCode) && !precedesAnySuccess && !isBeforeLastStart
-      && secondsSince ?? 0 < HealthPolicy.longTime
-    return service.isLogOnly || isFreshBug
+    let isInOwnCode = !service.isLogOnly && symptom.group?.error.frame != nil
+    return isInOwnCode || !isBeforePeerReady && !mayBeBadRequest
+  }
+
+  /// Whether a running server has failed one request outside of the user's code, as for a mistyped address.
+  var mayBeBadRequest: Bool {
+    guard service.isRunning, symptom.count == 1, !isFatal, !isOfDeadPart,
+      let error = symptom.group?.error, error.frame == nil
+    else { return false }
+    return error.outer.contains { text in
+      WorkSign.unhandled.isIn(text) || WorkSign.request.isIn(text)
+    }
   }
 }

@@ -61,7 +61,6 @@ extension SymptomFacts {
   /// A fatal or lasting error is never outweighed.
   var isOutweighed: Bool {
     guard !isFatal, symptom.kind == .line, symptom.persistence == .attempt else { return false }
-    // Clients and health checks hang up on a server that answers them all.
     let isHangUp = service.isHangUp(symptom) && log.lastServerError == nil
     return max(successesDuringSeries, linesOfWork) >= (isHangUp ? occurrences : outweighingWork)
   }
@@ -74,17 +73,6 @@ extension SymptomFacts {
       ordinaryRecords >= HealthPolicy.workPerError * errors
     else { return 0 }
     return ordinaryRecords
-  }
-
-  /// Whether so much other work or time has followed that it is only listed.
-  var hasLapsed: Bool {
-    guard level > .note, !symptom.isRoutine, !endsLastWork,
-      cadence != nil || (symptom.persistence != .run && !service.isExcerpt)
-    else { return false }
-    let isSurvived = symptom.kind != .gaveUp && !isFatalAtEnd && !service.isExcerpt
-    let isQuiet = secondsSince ?? .infinity >= HealthPolicy.minQuiet
-    let hasGoneOn = successesSince > 0 || ordinarySince >= HealthPolicy.lastRecords
-    return isFarBack || (isSurvived && isQuiet && hasGoneOn)
   }
 
   /// Whether a working server rejects a client that the stack does not need.
@@ -106,12 +94,22 @@ extension SymptomFacts {
   /// Whether failed requests matter; a busy site fails single requests all day.
   var failsEnoughRequests: Bool {
     guard symptom.isSeries || symptom.route != nil else { return false }
-    // Other routes say nothing about this one, so only time lets its failures lapse.
+    // Neither other routes nor time say anything about this one.
+    if isOfOpenPeriod { return true }
     let isRouteFailure = symptom.kind == .failedRequests && !symptom.isGatewayError
     if isRouteFailure, !isOld, symptom.count > 1 || cameWithBug { return true }
     let isRecent = secondsSince.map { age in age < HealthPolicy.longTime } ?? !isFarBack
     let lapse = isRecent ? HealthPolicy.manyRecords : HealthPolicy.longSeries
     return goesOn || (symptom.isSeries && isRecent) || successesSince < lapse
+  }
+
+  /// Whether its requests failed in a period that has not recovered.
+  var isOfOpenPeriod: Bool {
+    symptom.kind == .failedRequests
+      && stack.outages.contains { outage in
+        outage.status == .ongoing && outage.front == service.name
+          && outage.contains(symptom.last, of: service.name)
+      }
   }
 
   private var cameWithBug: Bool {

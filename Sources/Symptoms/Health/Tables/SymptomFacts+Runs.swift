@@ -24,6 +24,43 @@ extension SymptomFacts {
     return recordsSince >= (symptom.last.record - symptom.first.record) / (log.starts - 2)
   }
 
+  /// Whether the run that logged an error went on to get ready; an uncaught exception would have ended it.
+  var precedesOwnReadyLine: Bool {
+    guard isError, !isFatal, symptom.kind == .line, symptom.persistence != .state else {
+      return false
+    }
+    // A logger may write its trace below the message.
+    let followsMessage = service.symptoms.contains { other in
+      other.hasLevel && other.level < .fatal && other.last.record + 1 == symptom.last.record
+    }
+    let isLogged = symptom.hasLevel || symptom.isCaughtByApplication || followsMessage
+    guard service.container != nil, symptom.last.time != nil else {
+      return isLogged && log.starts == 1 && log.lastBanner ?? 0 <= symptom.first.record
+    }
+    // A start script goes on after a step that has raised an exception.
+    let precedesFirstReadyLine = log.firstReady?.record ?? 0 > symptom.last.record
+    return (isLogged || precedesFirstReadyLine) && !isFromEarlierRun && !isReloadedSince
+  }
+
+  /// Whether a development server has loaded edited code since.
+  var isReloadedSince: Bool {
+    service.activity.kinds.contains { kind in
+      kind.end > symptom.last.record && WorkSign.reload.isIn(kind.text)
+    }
+  }
+
+  /// Whether a logger reported it after one good start, and again after the next.
+  var hasOutlastedRestart: Bool {
+    guard isError, symptom.hasLevel, !isFatal, !symptom.isAboutPeer, !symptom.isRoutine,
+      log.firstReady?.record ?? .max < symptom.first.record
+    else { return false }
+    return service.readyLines.contains { ready in
+      [ready.first.record, ready.last.record].contains { record in
+        symptom.first.record < record && record < symptom.last.record
+      }
+    }
+  }
+
   /// Whether any service was started or got ready afterwards.
   var isBeforeLastStart: Bool {
     isBeforeReady || seconds(until: stack.lastStart) ?? 0 > HealthPolicy.sameAttempt
@@ -58,7 +95,7 @@ extension SymptomFacts {
 
   /// Whether the run that logged it had started well, so that another good start proves nothing.
   var isFromStartedRun: Bool {
-    if isFromTruncatedRun || endedWorkingRun { return true }
+    if isFromTruncatedRun || endedWorkingRun || hasOutlastedRestart { return true }
     let followsFirstStart = log.firstReady?.record ?? .max < symptom.first.record
     if followsFirstStart, !symptom.isAboutPeer, comesWithEachRequest { return true }
     guard isError, !symptom.isAboutPeer, let firstReady = log.firstReady, let ready = log.ready,
@@ -82,7 +119,8 @@ extension SymptomFacts {
     let hasRunGoneOn =
       seconds(from: symptom.first.time, to: end) ?? 0 > HealthPolicy.minQuiet
       && seconds(until: end) ?? 0 > HealthPolicy.sameEvent
-    let isBug = symptom.isRaisedInOwnCode || (taskError != nil && symptom.isSeries)
+    let isTask = !symptom.isRoutine && !symptom.isAboutClient && service.cluster == nil
+    let isBug = symptom.isRaisedInOwnCode || (isTask && symptom.group != nil && symptom.isSeries)
     return isNewRunUntried || (isBug && (hasRunAnswered || hasRunGoneOn))
       || (symptom.isRaisedInOwnCode && !hasGivenUp && !isFatal && wasLoggedLongAfterStart)
   }

@@ -9,7 +9,7 @@ extension SymptomFacts {
     guard level == .warning, symptom.hasAdvice, !symptom.isRoutine,
       symptom.count(after: log.ready?.record ?? 0) > 1
     else { return false }
-    guard cadence == nil else { return goesOn }
+    if let cadence { return goesOn && cadence.maxGap ?? 0 <= HealthPolicy.maxRetryGap }
     let areApart = symptom.last.seconds(since: symptom.first) ?? .infinity > HealthPolicy.sameEvent
     return areApart && isNearEnd && secondsSince ?? 0 < HealthPolicy.freshTime
   }

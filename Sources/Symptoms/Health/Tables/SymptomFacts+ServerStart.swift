@@ -55,7 +55,7 @@ extension SymptomFacts {
     }
   }
 
-  private var isOver: Bool { symptom.isEnded || !hasCrashed && recovery == .recovered }
+  private var isOver: Bool { symptom.isEnded || !hasCrashed && end != nil }
 
   /// Whether the server has got ready since, and so lately that the client may not have tried again.
   private func isJustBefore(readyAt ready: Timestamp?) -> Bool {

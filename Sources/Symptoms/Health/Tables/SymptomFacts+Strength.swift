@@ -1,52 +1,35 @@
 import Findings
 
-/// Tells strong evidence from other error lines; only its own recovery clears strong evidence.
-///
-/// Crashes, health checks and failing routes are strong too, and have rows of their own.
+/// Tells the errors of a particular piece of work from other error lines.
 extension SymptomFacts {
-  enum StrongEvidence {
-    /// An exception with an application frame, after start-up.
-    case exception
-    /// A job that logs an error at each scheduled run.
-    case failingJob
-    /// A login that one service of the stack keeps refusing to another.
-    case refusedLogin
-  }
-
-  func classifyStrength() -> StrongEvidence? {
+  /// Whether it is an exception of the application, a job's error, or a login that the stack refuses to itself.
+  func isOfOwnWork() -> Bool {
     guard symptom.kind == .line, isError, !hasCrashed, [.task, .peer, .client].contains(work) else {
-      return nil
-    }
-    if isRefusedLoginWithinStack { return .refusedLogin }
-    guard let group = symptom.group, !symptom.concernsRefusedRequest,
-      service.isRunning || service.isLogOnly, service.cluster == nil
-    else { return nil }
-    let isFailingJob = isScheduled && symptom.hasLevel && !symptom.isRoutine && namesJob
-    guard group.error.frame != nil || isFailingJob, !isJudgedWithRequests(group), !isOfStartup,
-      !isDuringShutdown, !WorkSign.hangUp.isIn(group.error.message) || namesJob,
-      stack.histories[service.name]?.isStray(group, ofServer: service.acceptsRequests) != true
-    else { return nil }
-    return group.error.frame == nil ? .failingJob : .exception
-  }
-
-  /// Whether strong evidence still occurs, and is more than an occasional accident.
-  var keepsFailing: Bool {
-    guard strongEvidence != .refusedLogin else { return true }
-    return goesOn && !isRestartedSince && !isAccidental
-  }
-
-  /// Whether strong evidence that does not continue is old enough to be only listed.
-  var hasExpired: Bool {
-    // The log of an earlier run may have local times, which would make its successor look hours old.
-    guard service.isRunning || ordinarySince > 0 || recordsSince >= HealthPolicy.lastRecords else {
       return false
     }
-    guard !isOld else { return true }
-    guard isAccidental, !namesJob else { return false }
-    // The log does not name the route of the exception, so any of these may have been a retry.
-    let laterWork = max(successesSince, ordinarySince, servedSince.count)
-    return laterWork >= HealthPolicy.manyRecords
-      && secondsSince ?? .infinity >= HealthPolicy.freshTime
+    if isRefusedLoginWithinStack || isOfDeadPart { return true }
+    guard let group = symptom.group, !symptom.concernsRefusedRequest,
+      service.isRunning || service.isLogOnly, service.cluster == nil
+    else { return false }
+    let isFailingJob = symptom.hasLevel && !symptom.isRoutine && namesJob
+    return (group.error.frame != nil || isFailingJob) && !isJudgedWithRequests(group)
+      && !isOfStartup && (!WorkSign.hangUp.isIn(group.error.message) || namesJob)
+      && stack.histories[service.name]?.isStray(group, ofServer: service.acceptsRequests) != true
+  }
+
+  /// Whether such an error still occurs, and is more than an occasional accident.
+  var keepsFailing: Bool {
+    guard needsOwnRetry else { return false }
+    return isRefusedLoginWithinStack || goesOn && !isRestartedSince && !isAccidental && !isHandled
+  }
+
+  /// Whether it says that a thread or a worker has ended, which nothing else in the log need show.
+  var isOfDeadPart: Bool {
+    guard isError, symptom.kind == .line, !symptom.isRoutine, !symptom.isSeries else {
+      return false
+    }
+    return ([symptom.text] + (symptom.group?.error.outer ?? [])).contains(
+      where: WorkSign.deadPart.isIn)
   }
 
   /// Whether it comes at a fixed interval, as from a timer.
@@ -57,12 +40,13 @@ extension SymptomFacts {
 
   var namesJob: Bool {
     guard let error = symptom.group?.error else { return false }
-    return (error.type == nil ? [error.message] + error.outer : error.outer).contains(
-      where: WorkSign.job.isIn)
+    return (error.type == nil ? [error.message] + error.outer : error.outer).contains { text in
+      WorkSign.job.isIn(text) || WorkSign.jobName.isIn(text)
+    }
   }
 
   /// Whether it is a single error, or comes rarely and at no fixed interval.
-  private var isAccidental: Bool {
+  var isAccidental: Bool {
     guard let cadence, let errors = symptom.group?.lastSeries else { return true }
     guard !isScheduled else { return false }
     if cadence.isResumed || cadence.meanGap ?? 0 > HealthPolicy.rareGap { return true }
@@ -96,11 +80,16 @@ extension SymptomFacts {
     if 2 * activity.failures.count >= group.count, !activity.work(failedBy: group).isEmpty {
       return true
     }
-    guard !namesJob, !isScheduled, let request = activity.request(endingAfter: group.last) else {
-      return false
-    }
-    return request.record <= group.last.record + 1
-      && seconds(from: group.last.time, to: request.time) ?? 0 < HealthPolicy.sameRequest
+    return ownRequest != nil
+  }
+
+  /// The request in which it last came.
+  var ownRequest: Activity.Request? {
+    guard !namesJob, !isScheduled, !isOfDeadPart, let last = symptom.group?.last,
+      let request = service.activity.request(endingAfter: last), request.record <= last.record + 1,
+      seconds(from: last.time, to: request.time) ?? 0 < HealthPolicy.sameRequest
+    else { return nil }
+    return request
   }
 
   // MARK: Errors that a client and its server both log

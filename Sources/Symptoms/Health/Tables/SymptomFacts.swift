@@ -1,7 +1,7 @@
 import BuiltInPatterns
 import Findings
 
-/// The conditions of the symptom table, for one symptom of one service.
+/// One symptom of one service, with what decides whether it has ended and what it weighs.
 struct SymptomFacts {
   let symptom: Symptom
   let service: ServiceTimeline
@@ -16,11 +16,9 @@ struct SymptomFacts {
   /// Whether the request in which it last came went wrong, and has not succeeded since.
   private(set) var hasOpenRequest: Bool = false
   private(set) var work = Work.task
-  /// Nil for a weak error.
-  private(set) var strongEvidence: StrongEvidence?
-  /// The row of `RecoveryTable` that shows its recovery.
-  private(set) var recoveryProof: String?
-  private(set) var recovery = Recovery.failing
+  /// Whether only its own work can end it, and no other request: a bug, a job, a login within the stack.
+  private(set) var needsOwnRetry: Bool = false
+  private(set) var end: SymptomDecision.End?
 
   private static let shellTools = BuiltInPatterns.words("failures/shell-tools").map { $0 + ": " }
 
@@ -37,16 +35,17 @@ struct SymptomFacts {
     level = Self.level(of: symptom, in: service)
     hasOpenRequest = isLastRequestUnrepeated()
     work = interruptedWork()
-    strongEvidence = classifyStrength()
-    recoveryProof = RecoveryTable.proof(for: self)
-    recovery = recoveryOfWork()
+    needsOwnRetry = isOfOwnWork()
+    end = firstEnd()
   }
 
-  /// A start script that cannot do without `chown` exits, and a 404 is judged as a request.
+  /// A start script that cannot do without `chown` exits, and a server's 404 is judged as a request.
   private static func level(of symptom: Symptom, in service: ServiceTimeline) -> Symptom.Level {
     let isUp = service.isRunning && service.container?.probe != .failing
     let isNonfatalScriptError = isUp && shellTools.contains(where: symptom.text.hasPrefix)
-    let isPlainRefusal = symptom.concernsRefusedRequest && symptom.failureClass == nil
+    let isRefusedClient = service.log.signsOfLife.isEmpty && !service.isServer && symptom.hasLevel
+    let isPlainRefusal =
+      symptom.concernsRefusedRequest && symptom.failureClass == nil && !isRefusedClient
     return isNonfatalScriptError || isPlainRefusal ? .note : symptom.level
   }
 
@@ -55,6 +54,9 @@ struct SymptomFacts {
 
   var isError: Bool { level >= .error }
   var isFatal: Bool { service.mayDie(of: symptom) }
+
+  /// Whether a run has begun since; a ready line of the same run is none.
+  var isRestartedSince: Bool { isFromEarlierRun || isBeforeReady && !precedesOwnReadyLine }
 
   var isStored: Bool {
     symptom.persistence == .state ? !isFromEarlierRun : symptom.persistence == .stored

@@ -136,6 +136,8 @@ package struct Symptom: Equatable, Sendable {
   var isRequests: Bool { kind == .failedRequests || kind == .refusedRequests }
   /// Whether it sums up refusals, of which none marks its route as broken.
   var isMixedRefusals: Bool { kind == .refusedRequests && route == nil }
+  /// Whether it is an exception, also one whose frames lie in a field of its record.
+  var hasTrace: Bool { isException || group?.error.frame != nil }
   var isRaisedInOwnCode: Bool { group?.error.frame != nil && !isAboutPeer }
   package var isSeries: Bool { count >= HealthPolicy.minRepeats }
 

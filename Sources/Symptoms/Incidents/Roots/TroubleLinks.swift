@@ -77,7 +77,10 @@ struct TroubleLinks {
       return
     }
     let followers = period.outage.services.union(period.incident.affected)
-    for service in ordered where service.isUp && followers.contains(service.name) {
+    for service in ordered where followers.contains(service.name) {
+      // A program may die of the answer of its server.
+      let namesRoot = lines.contains { $0.name == service.name && $0.symptom.peers.contains(name) }
+      guard service.isUp || namesRoot && service.severity == .crashed else { continue }
       if service.dependencies.allSatisfy({ $0 == origin.name || services[$0]?.isUp != false }) {
         link(service, to: origin, .blocked, isKnown: true)
       }

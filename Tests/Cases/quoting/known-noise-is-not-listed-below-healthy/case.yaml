@@ -6,6 +6,6 @@
 - run: logtriage errors ./noise
   output:
     has: AH00558
-- run: logtriage ./other
+- run: logtriage ./other --width 200
   output:
     has: the thumbnail cannot be stored

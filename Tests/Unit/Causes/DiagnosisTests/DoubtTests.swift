@@ -1,3 +1,4 @@
+import Findings
 import Testing
 
 @testable import Diagnosis
@@ -15,6 +16,16 @@ struct DoubtTests {
   ])
   func aDoubtRulesOutOnlyAGoodVerdict(judged: Assessment.Verdict, verdict: Assessment.Verdict) {
     #expect(Self.stack(judged, [.filter(showing: [])]).verdict == verdict)
+  }
+
+  @Test(arguments: [false, true])
+  func anOpenErrorAloneIsNoReasonToWait(isDamaged: Bool) throws {
+    let service = ServiceStatus(
+      name: "api", state: .healthy, reason: "runs, but logged an error", since: nil,
+      rule: ServiceStatus.Basis.loggedErrors.rawValue, dependsOn: [], notes: [])
+    let doubt = try #require(Doubt.openErrors(of: [service]))
+    let stack = Self.stack(.healthy, [doubt] + (isDamaged ? [.damagedInput] : []))
+    #expect(stack.verdict == .unknown && stack.isWorking != isDamaged)
   }
 
   @Test func theOrderInWhichDoubtsAriseDoesNotMatter() {

@@ -72,6 +72,7 @@ struct WholeErrorTests {
 
   @Test(arguments: [
     ("Starting shop version 1", true), ("LOG:  checkpoint starting: time", false),
+    ("Starting the web server", true), ("Starting to copy the nightly report", false),
     ("SELECT started FROM jobs", false), ("the column ProductVersion is running late", false),
   ])
   func onlyABannerIsAStart(line: String, isStart: Bool) {

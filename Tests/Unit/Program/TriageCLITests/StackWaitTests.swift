@@ -23,6 +23,8 @@ struct StackWaitTests {
   static let cases: [(Assessment?, Assessment?, StackWait.Result, Int)] = [
     (well, well, .healthy, 5), (starting, well, .healthy, 8), (nil, well, .healthy, 8),
     (looping, well, .healthy, 8), (well, crashed, .failed, 3), (well, looping, .failed, 33),
+    (starting, stack(.unknown, .suspect, "only-other-work"), .healthy, 8),
+    (starting, stack(.unknown, .suspect, "errors-unresolved"), .timedOut, 60),
     (starting, starting, .timedOut, 60), (nil, nil, .timedOut, 60),
   ]
 

@@ -13,6 +13,10 @@ struct TicketIncidentTests {
       let route = ["/cart", "/items", "/search"][second % 3]
       if fails { log += "db-1  | \(time) ERROR could not write: No space left on device\n" }
       if second % 70 == 7 { log += "web-1  | \(time) ERROR card declined\n" }
+      if second % 7 == 0 {
+        let status = second % 70 == 7 ? 402 : 200
+        log += "web-1  | \(time) 10.0.0.1 - - \"POST /pay HTTP/1.1\" \(status) 15\n"
+      }
       log += "web-1  | \(time) 10.0.0.1 - - \"GET \(route) HTTP/1.1\" \(fails ? 502 : 200) 15\n"
     }
     let folder = try TemporaryFolder()
@@ -50,7 +54,7 @@ struct TicketIncidentTests {
 
   @Test func theFirstScreenHasItsPeriodImpactAndCause() throws {
     let screen = try Self.afterOutage.get().components(separatedBy: "###")[0]
-    for words in ["10:03:20 to 10:04:19", "60 of 60 requests", "disk is full"] {
+    for words in ["10:03:20 to 10:04:19", "60 of 69 requests", "disk is full"] {
       #expect(screen.contains(words))
     }
   }

@@ -43,7 +43,7 @@ struct FailureRateTests {
   }
 
   @Test func theNoiseOfABusyRouteIsNoFault() {
-    #expect(Self.recovery(("x" + String(repeating: ".", count: 50), 12)) == .recovered)
+    #expect(Self.recovery(("x" + String(repeating: ".", count: 150), 12)) == .recovered)
   }
 
   @Test(arguments: [(5, Recovery.untried), (25, .recovered)])

@@ -28,10 +28,11 @@ struct WorkHistoryTests {
 
   @Test(arguments: [
     (["INFO the drawer opens"], Recovery.recovered), (["INFO sold 1", "INFO sold 2"], .recovered),
+    (["INFO loaded plugin 1", "INFO loaded plugin 2"], .failing),
     (["INFO goodbye"], .failing), (["INFO waiting 1", "INFO waiting 2"], .failing),
   ])
   func aTaskRecoversWhenItsLinesReplaceTheError(later: [String], expected: Recovery) throws {
-    let activity = SampleLog.activity(["ERROR the drawer is jammed"] + later)
+    let activity = SampleLog.activity(["INFO sold 0", "ERROR the drawer is jammed"] + later)
     let error = try #require(activity.errors.all.first)
     #expect(WorkHistory(activity).recovery(of: .task(error)) == expected)
   }

@@ -81,15 +81,16 @@ struct RunStartTests {
   }
 
   @Test(arguments: [(5.0, true), (12, false)])
-  func anEarlyExceptionIsAFaultIfItsServerWasReady(ready: Double, isFault: Bool) {
+  func onlyTheExceptionOfARaceEndsWithOtherRequests(ready: Double, isFault: Bool) {
     let error = LoggedError(message: "closed", frame: StackFrame(path: "/app/api.py", line: 3))
     let lost = MadeTimeline.Entry.bad(error.message, .error, .connectionRefused) { symptom in
       let key = ErrorGroup.Key(hash: 1, isWarning: false)
       symptom.group = ErrorGroup(key, error, sample: Evidence(source: ""))
     }
-    let client = Self.client.logs(.ready, at: [1]).logs(lost, at: [10]).with { $0.isServer = true }
+    let client = Self.client.logs(.ready, at: [1]).logs(lost, at: [10]).logs(.success, at: [20])
+      .with { $0.isServer = true }
     let found = Self.state(of: "api", client, Self.server().logs(.ready, at: [ready]), at: 30)
-    #expect((found == .failing) == isFault)
+    #expect(found?.isTrouble == isFault)
   }
 
   @Test func aStartingServerExcusesNoConnectionToLocalhost() {
@@ -122,7 +123,7 @@ struct RunStartTests {
   }
 }
 
-extension SymptomTableTests {
+extension SymptomStatusTests {
   private static let startingServer = MadeTimeline.running("db").with { timeline in
     timeline.isListening = false
     timeline.startSigns = .init()
@@ -131,11 +132,11 @@ extension SymptomTableTests {
   static let serverStarts: [Case] = [
     Case(
       "a refusal while the server starts", server.logs(.refused(by: "db"), every: 1, 0...10),
-      startingServer, at: 10, .startup, "server-starting"),
+      startingServer, at: 10, .startup),
     Case(
       "a refusal that ended with the server's start",
       server.needs("db").logs(
         .bad("DOWN", .error, .connectionRefused) { $0.isEnded = true }, at: [1]),
-      MadeTimeline.running("db").logs(.ready, at: [30]), at: 100, .startup, "server-was-starting"),
+      MadeTimeline.running("db").logs(.ready, at: [30]), at: 100, .startup),
   ]
 }

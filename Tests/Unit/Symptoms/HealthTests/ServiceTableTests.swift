@@ -164,10 +164,10 @@ struct ServiceTableTests {
   }
 
   @Test(arguments: [(10.0, true), (1, false)])
-  func anErrorAmongMuchWorkLeavesItHealthy(gap: Double, isHealthy: Bool) {
+  func anErrorAmongMuchWorkIsNoFault(gap: Double, isRare: Bool) {
     let service = MadeTimeline.running().logs(.work, every: 1, 0...100).logs(
       .error, every: gap, 5...100)
     let state = MadeTimeline.health([service], at: 100).services["api"]?.status.state
-    #expect((state == .healthy) == isHealthy)
+    #expect(state == (isRare ? .healthy : .failing))
   }
 }

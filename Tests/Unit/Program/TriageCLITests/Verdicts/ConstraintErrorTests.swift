@@ -38,7 +38,7 @@ struct ConstraintErrorTests {
   @Test(arguments: [[60, 80, 118], [60, 70, 80, 116, 117, 118], [60, 80, 100, 123], [118, 121]])
   func aRejectedRequestExplainsTheError(seconds: [Int]) throws {
     let report = try Self.report(errorsAt: seconds, status: 422)
-    #expect(report.hasPrefix("HEALTHY"), "\(report)")
+    #expect(report.hasPrefix(#"UNKNOWN  db runs, but logged an error: role "root""#), "\(report)")
   }
 
   @Test func aRouteThatRejectsEveryRequestIsAFault() throws {

@@ -49,13 +49,13 @@ struct EverydayTrafficTests {
   }
 
   @Test(arguments: [(10, true), (2, false)])
-  func theRateOfAnErrorIsOfAllItsRequests(every: Int, isHealthy: Bool) throws {
+  func theRateOfAnErrorIsOfAllItsRequests(every: Int, isRare: Bool) throws {
     var log = TimedStackLog()
     for request in 0...2000 {
       if request.isMultiple(of: every) { log.add("api-1", at: request / 100, "ERROR no thumbnail") }
       log.request(at: request / 100)
     }
-    #expect(try log.report().hasPrefix("HEALTHY") == isHealthy)
+    #expect(try log.report().hasPrefix("UNKNOWN  api serves requests") == isRare)
   }
 
   @Test(arguments: [false, true])
@@ -68,7 +68,7 @@ struct EverydayTrafficTests {
       let isOrderly = haveCeased ? run < 14 : run % 4 != 1
       if isOrderly { log.add("api-1", at: start + 50, "received SIGTERM") }
     }
-    #expect(try log.report().contains("keeps crashing") == haveCeased)
+    #expect(try log.report().contains("keeps starting again") == haveCeased)
   }
 
   @Test func aReadOnlyDatabaseIsNoSplitCluster() throws {

@@ -97,6 +97,6 @@ struct IncidentTests {
   @Test func explainPrintsTheRowsThatDecided() throws {
     let lines = try Self.twoFaults().report("--explain", "db").split(separator: "\n")
     #expect(lines.first?.hasPrefix("db: failing [errors-go-on]") == true)
-    #expect(lines.dropFirst().first?.hasPrefix("  current [repeats]") == true)
+    #expect(lines.dropFirst().first?.hasPrefix("  current [failing]") == true)
   }
 }

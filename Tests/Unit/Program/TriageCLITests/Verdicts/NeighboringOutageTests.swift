@@ -114,7 +114,7 @@ struct NeighboringOutageTests {
     #expect(try log.told().count == incidents)
   }
 
-  @Test(arguments: [(2, true, "FAULTY"), (2, false, "HEALTHY"), (1, true, "HEALTHY")])
+  @Test(arguments: [(2, true, "FAULTY"), (2, false, "HEALTHY"), (1, true, "UNKNOWN")])
   func theSameExceptionAtTheLastTwoAttemptsIsNoAccident(
     failures: Int, raises: Bool, verdict: String
   ) throws {

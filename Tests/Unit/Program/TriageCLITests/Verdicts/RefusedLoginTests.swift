@@ -2,7 +2,7 @@ import Testing
 
 /// Every restarted PostgreSQL says that it skips its initialization, so that line proves no fault.
 struct RefusedLoginTests {
-  @Test(arguments: [(1, "HEALTHY"), (5, "FAULTY")])
+  @Test(arguments: [(1, "UNKNOWN"), (5, "FAULTY")])
   func oneMistypedPasswordIsNoFault(refusals: Int, verdict: String) throws {
     var stack = MadeStack()
     stack.add("db", image: "postgres:15")

@@ -27,7 +27,7 @@ struct RepairedStackTests {
 
   @Test(arguments: [
     ("/orders/7", 200, 40, "RECOVERED"), ("/health", 200, 40, "FAULTY"),
-    ("/orders/7", 404, 40, "FAULTY"), ("/orders/7", 200, 25, "FAULTY"),
+    ("/orders/7", 404, 40, "FAULTY"), ("/orders/7", 200, 25, "RECOVERED"),
   ])
   func itIsOverWhenTheSameRequestSucceedsLater(
     path: String, status: Int, second: Int, verdict: String

@@ -40,7 +40,7 @@ struct ReportedTimeTests {
   @Test func oneRefusedLoginDoesNotExplainLaterErrors() throws {
     let report = try endedErrors(refusedLogin: 292)
     #expect(
-      report.hasPrefix("RECOVERED") && !report.contains("db failed: password auth")
+      report.contains("the ledger is sealed") && !report.contains("db failed: password auth")
         && !report.contains("| password auth"), "\(report)")
   }
 

@@ -160,14 +160,14 @@ struct StrongEvidenceTests {
     var log = TimedStackLog()
     for second in stride(from: 0, to: 20_000, by: 1800) {
       log.request(path, at: second, status: 500)
-      for delay in 1...60 { log.request(at: second + delay) }
+      for delay in 1...120 { log.request(at: second + delay) }
     }
     #expect(try Self.roots(of: log) == roots)
   }
 
   // MARK: The engine's evidence
 
-  @Test(arguments: [(0, "FAULTY"), (10, "HEALTHY")])
+  @Test(arguments: [(0, "FAULTY"), (10, "UNKNOWN")])
   func theRestOfAFailedAttemptIsNoRecovery(delay: Int, verdict: String) throws {
     var stack = MadeStack()
     stack.add("api")

@@ -50,13 +50,20 @@ struct StuckProgramTests {
   }
 
   @Test(arguments: [
-    ["FATAL: zork blorb", ready], waits + ["connected"], [ready, "ERROR: zork blorb"],
-    ["ERROR: zork blorb", "job done"], [ready, refused], [ready, refused, refused] + work,
+    ["FATAL: zork blorb", ready], waits + ["connected"], [ready, refused],
+    [ready, refused, refused] + work,
     [ready] + retries + work,
     ["rm: cannot remove '/run/app.pid': No such file or directory", "Starting worker"],
   ])
   func oneThatWentOnIs(lines: [String]) throws {
     #expect(try Self.isHealthy(lines))
+  }
+
+  @Test(arguments: [[ready, "ERROR: zork blorb"], ["ERROR: zork blorb", "job done"]])
+  func anErrorThatNothingHasEndedIsNamed(lines: [String]) throws {
+    let report = try Self.report(lines)
+    #expect(
+      report.hasPrefix("UNKNOWN") && report.contains("runs, but logged an error"), "\(report)")
   }
 
   @Test(arguments: [
@@ -70,9 +77,9 @@ struct StuckProgramTests {
   }
 
   @Test(arguments: [("error", true), ("info", false)])
-  func anErrorIsListedUnderAGoodVerdict(level: String, isListed: Bool) throws {
+  func anInfoLineIsNoError(level: String, isError: Bool) throws {
     let report = try Self.report([Self.ready, #"{"level":"\#(level)","msg":"zork"}"#] + Self.work)
-    #expect(report.hasPrefix("HEALTHY") && report.contains("zork") == isListed)
+    #expect(report.hasPrefix(isError ? "UNKNOWN" : "HEALTHY") && report.contains("zork") == isError)
   }
 
   @Test(arguments: [("EADDRNOTAVAIL", true), ("PageAddrNotAvail", false)])
@@ -86,7 +93,7 @@ struct StuckProgramTests {
     #expect(try Self.isHealthy(["FATAL: zork blorb"], started: "10:05"))
   }
 
-  @Test func aHealthCheckThatPassesWins() throws {
-    #expect(try Self.isHealthy(["FATAL: zork blorb"], health: #","Health":{"Status":"healthy"}"#))
+  @Test func aHealthCheckThatPassesEndsNoFatalLine() throws {
+    #expect(try !Self.isHealthy(["FATAL: zork blorb"], health: #","Health":{"Status":"healthy"}"#))
   }
 }

@@ -37,6 +37,13 @@ struct NewReleaseReportTests {
     }
   }
 
+  @Test func `Each restart of a rolling restart is told under its own node`() throws {
+    let rows = try report(Self.restarted).matches(of: /(\d\d:\d\d):\d\d to \S+ UTC +(\S+) was/)
+    #expect(
+      rows.map { row in "\(row.1) \(row.2)" }
+        == ["20:59 weaviate-node-3", "21:00 weaviate-node-2", "21:00 weaviate-node-1"])
+  }
+
   // MARK: The sample
 
   private func report(sampled: Int, unequal: Int) throws -> String {

@@ -17,7 +17,7 @@ struct RejectedSettingTests {
     return project.report(option)
   }
 
-  @Test(arguments: [(404, "FAULTY"), (200, "HEALTHY")])
+  @Test(arguments: [(404, "FAULTY"), (200, "UNKNOWN")])
   func itIsAFaultOnlyWhileNothingIsServed(status: Int, verdict: String) throws {
     let report = try Self.report(status: status)
     #expect(report.hasPrefix(verdict) && report.contains("site/routes.xml:2"), "\(report)")

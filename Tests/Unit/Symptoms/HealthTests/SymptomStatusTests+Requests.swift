@@ -3,7 +3,7 @@ import Findings
 @testable import Health
 
 /// One request that went wrong although it got 200.
-extension SymptomTableTests {
+extension SymptomStatusTests {
   private static let died: MadeTimeline = server.logs(.bad("Uncaught TypeError"), at: [30])
     .logs(.request(status: 200), at: [30.01])
   private static let warned: MadeTimeline = server.logs(
@@ -15,16 +15,16 @@ extension SymptomTableTests {
     .request(status: 200), at: [30.01])
 
   static let singleRequests: [Case] = [
-    Case("an uncaught error in a request", died, at: 40, .current, "last-request-failed"),
+    Case("an uncaught error in a request", died, at: 40, .current),
     Case(
       "the same, and then that request succeeds", died.logs(.request(status: 200), at: [35]),
-      at: 40, .minor, "single"),
-    Case("a missing file in a request", warned, at: 40, .unconfirmed, "request-not-repeated"),
+      at: 40, .minor),
+    Case("a missing file in a request", warned, at: 40, .unconfirmed),
     Case(
       "a refused login in a request of a client", refusingOnce, answeredClient, at: 40,
-      .unconfirmed, "login-not-repeated"),
+      .unconfirmed),
     Case(
       "the same, and then the client's request succeeds", refusingOnce,
-      answeredClient.logs(.request(status: 200), at: [35]), at: 40, .minor, "single"),
+      answeredClient.logs(.request(status: 200), at: [35]), at: 40, .minor),
   ]
 }
