@@ -172,6 +172,12 @@ rules:
     examples:
       match:
         - 'user "ann": password mismatch, client: 172.20.0.1, server: , request: "GET /staff/ HTTP/1.1"'
+  # passlib cannot read the version of bcrypt 4.1 or later, and goes on.
+  - role: noise
+    match: '(trapped) error reading bcrypt version'
+    examples:
+      match:
+        - 'WARNING:passlib.handlers.bcrypt:(trapped) error reading bcrypt version'
   # Scripts remove a container that may not exist. As the last output of a command, this is still its error.
   - role: noise
     match: 'Error response from daemon: No such container: {}'

@@ -120,6 +120,10 @@ extension SymptomFacts {
     if let handled = lines.first(where: \.isHandled) { return handled }
     let open = lines.filter { line in line.recovery != .recovered }
     guard open.isEmpty else { return open.first { line in line.needsOwnRetry } }
-    return lines.first
+    // A finding about a cluster's data lasts longer than the lines that show it.
+    return lines.first { line in
+      line.needsOwnRetry || line.symptom.isRaisedInOwnCode
+        || line.end == .workSucceeded && service.cluster == nil
+    }
   }
 }

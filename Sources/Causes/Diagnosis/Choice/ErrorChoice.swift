@@ -23,11 +23,22 @@ extension StackDiagnosis {
         && (root != nil || !incidents.contains { other in other.root == line.service })
     }
     let lacksLine = accepted.isEmpty && ranked.first?.service != root
-    let ofPeriod = [lacksLine ? incident?.outage?.line : nil].compactMap(\.self)
+    let fallback = lacksLine ? incident.flatMap { $0.outage?.line ?? knownLine(of: $0) } : nil
     let misleading = ruledOut.compactMap(\.misleadingMessage)
-    return (explained + ofPeriod + ranked)
+    return (explained + [fallback].compactMap(\.self) + ranked)
       .filter { line in !misleading.contains(where: line.evidence.text.contains) }
       .map { line in occurrence(of: line, in: incident?.outage) }
+  }
+
+  /// The line of the root's gravest finding, where only a rule makes a symptom of it.
+  private func knownLine(of incident: Incident) -> DecisiveLine? {
+    let known = base.findings.all.filter { finding in
+      finding.kind == .log && finding.service == incident.root && finding.severity >= .warning
+        && !base.ended.contains(finding)
+    }
+    let line = known.max { one, other in one.severity < other.severity }?.samples.first
+    guard incident.outage == nil, let line, !line.text.isEmpty else { return nil }
+    return DecisiveLine(service: incident.root, evidence: line)
   }
 
   /// An error that also came before this period is quoted with the values that it had in it.

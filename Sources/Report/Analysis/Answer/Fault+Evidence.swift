@@ -32,7 +32,10 @@ extension Fault {
   /// Adds what a headline with the error leaves out, and takes what it has out of the quote.
   mutating func complete(_ stated: Headline.StatedError, of subject: FaultSubject) {
     guard let status = subject.status else { return }
-    guard quotes.first?.givesNoReason != true else { return quotes[0].isInHeadline = true }
+    guard quotes.first?.givesNoReason != true else {
+      quotes[0].isInHeadline = true
+      return
+    }
     let (error, work) = (stated.error, subject.group?.work ?? [])
     let isCounted =
       countedWork?.covers(status) == true || status.why.failedWork == 1 && work.count == 1

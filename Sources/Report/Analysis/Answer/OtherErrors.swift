@@ -20,7 +20,6 @@ struct OtherErrors {
     let listed = Array(report.errors.entries.prefix(Self.maxCompared))
     let past = report.assessment.recovered.compactMap { incident in incident.outage?.line }
     var known = faults.flatMap(\.errors) + past.compactMap(listed.group)
-    known += listed.filter(isInSummary)
     var chosen: [ErrorList.Entry] = []
     for entry in listed.filter(stillOccurs) where chosen.count < Self.maxCount {
       guard !known.contains(entry), !entry.isFragment else { continue }
@@ -34,11 +33,6 @@ struct OtherErrors {
       known.append(entry)
     }
     return chosen
-  }
-
-  private func isInSummary(_ entry: ErrorList.Entry) -> Bool {
-    faults.isEmpty && report.assessment.summarized.contains(entry.service)
-      && report.assessment.summary.contains(entry.error.message)
   }
 
   private func stillOccurs(_ entry: ErrorList.Entry) -> Bool {

@@ -40,7 +40,7 @@ extension SymptomFacts {
   private var isFailingNow: Bool {
     if work == .requests { return !isOld || successesSince == 0 }
     if hasOpenRequest && isError { return true }
-    if endsProgram || endsLogWithTrace { return true }
+    if endsProgram && !isChronic || endsLogWithTrace { return true }
     guard !isBesideWork, !isHandled else { return false }
     // Somebody has chosen an excerpt for a reason, but a ready server tolerates a missing peer.
     let endsExcerpt =
@@ -87,11 +87,14 @@ extension SymptomFacts {
     !isBesideWork && (isUnresolvedAtEnd || service.isExcerpt && mayBeFault)
   }
 
+  /// Whether the service has survived it now and then for long, so that it may be last by chance.
+  private var isChronic: Bool { symptom.count >= HealthPolicy.longSeries && isOccasional }
+
   /// Whether it is an accident of a service that has run and served for hours.
   private var isStray: Bool {
     let age = seconds(from: log.start, to: service.isRunning ? stack.now : service.lastActive)
     guard age ?? 0 >= HealthPolicy.longTime, !isOfDeadPart, !namesJob, symptom.kind != .gaveUp,
-      !isWithoutWorkSince || service.isRunning && isOld
+      !isWithoutWorkSince || isChronic || service.isRunning && isOld
     else { return false }
     return isAccidental || isAboutOutsideClient
   }

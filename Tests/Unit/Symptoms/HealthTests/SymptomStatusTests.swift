@@ -204,6 +204,10 @@ struct SymptomStatusTests {
       server.logs(.work, every: 300, 1...day).logs(.error, every: 3600, 5...day), at: day,
       .background),
     Case(
+      "a fatal line each hour beside work, last at the end",
+      server.logs(.work, every: 300, 1...day).logs(.fatal, every: 3600, 0...day), at: day,
+      .background),
+    Case(
       "hourly and nothing else", server.logs(.error, every: 3600, 5...day), at: day, .current),
     Case(
       "hourly, and now each second",
