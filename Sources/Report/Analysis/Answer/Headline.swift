@@ -55,6 +55,8 @@ struct Headline {
       status.basis != .inOutage, !fault.isErrorBesideOutage,
       fault.remedy?.takenBack.isEmpty ?? true
     else { return nil }
+    // The error of a client is not that of the server that somebody stopped.
+    if status.state == .stopped, fault.error?.service ?? status.name != status.name { return nil }
     let line = fault.quotes.first?.evidence
     if fault.quotes.first?.givesNoReason == true {
       return LoggedError(message: "npm reports that a script has failed, but not why")
